@@ -21,7 +21,7 @@ import { YieldingLeader } from './yielding-leader.js';
 export interface LeaderServiceParts
   extends NewMembersParts,
     Pick<AutopilotParts, 'logTimes' | 'memberFacts'>,
-    ContextWith<'driver' | 'calls' | 'ids' | 'conditions' | 'capabilities' | 'peerRpc'> {
+    ContextWith<'driver' | 'applied' | 'calls' | 'ids' | 'conditions' | 'capabilities' | 'peerRpc'> {
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }

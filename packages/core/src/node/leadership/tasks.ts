@@ -26,7 +26,7 @@ export interface LeadershipContext {
 /** Work that must run on only one node at a time. If it throws, the node transfers leadership. */
 export type LeadershipTask = (context: LeadershipContext) => Promise<void>;
 
-export interface LeadershipTasksParts extends ContextWith<'driver'> {
+export interface LeadershipTasksParts extends ContextWith<'driver' | 'applied'> {
   onThrow(): void;
   /** `isIdle` may have become true. */
   onIdle(): void;
@@ -53,7 +53,7 @@ interface TaskRun {
   exemptions: number;
 }
 
-/** Runs tasks while this node is the leader and its lease holds. */
+/** Runs tasks while this node is the leader and its lease holds, once it has applied the entries of earlier terms. */
 export class LeadershipTasks {
   private readonly tasks = new Set<LeadershipTask>();
   /** Tasks whose last run has not finished. The next run waits for it. */
@@ -67,6 +67,8 @@ export class LeadershipTasks {
   /** Since when this node has been a leader with a quorum and without a lease; null otherwise. */
   private blockedSince: number | null = null;
   private hasWarned = false;
+  /** The index that `hasAppliedEarlierTerms` last asked to be woken at. */
+  private awaitedIndex = 0;
 
   constructor(private readonly parts: LeadershipTasksParts) {}
 
@@ -127,7 +129,21 @@ export class LeadershipTasks {
     const holds = replica.leadership !== null && now < replica.tasksUntil(now);
     this.noteBlocked(holds, now);
     if (this.running !== null && (!holds || this.running.term !== replica.term)) this.end();
-    if (this.running === null && holds && now >= this.restsUntil && !this.isResigning()) this.begin(now);
+    if (this.running !== null || !holds || now < this.restsUntil || this.isResigning()) return;
+    if (this.hasAppliedEarlierTerms()) this.begin(now);
+  }
+
+  /**
+   * A task may read the state machine's fields, so it must see what earlier leaders wrote. If entries are missing, this
+   * arranges for a flush, and so for another `poll`, when they are applied.
+   */
+  private hasAppliedEarlierTerms(): boolean {
+    const { replica, applied, driver } = this.parts;
+    const index = replica.leadership!.firstIndex - 1;
+    if (applied.current >= index) return true;
+    if (index !== this.awaitedIndex) applied.add(index, { settled: false, reached: () => driver.wake() });
+    this.awaitedIndex = index;
+    return false;
   }
 
   /**

@@ -6,7 +6,7 @@ import { contextWith } from '../support/context.js';
 
 function leader() {
   const replica = {
-    leadership: {} as object | null,
+    leadership: { firstIndex: 1 } as object | null,
     id: 'a',
     configuration: { voters: ['a'] },
     term: 1,
@@ -16,7 +16,7 @@ function leader() {
       return this.leaseUntil;
     },
   };
-  const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } } };
+  const parts = { applied: { current: 0 }, replica: { ...replica, options: { electionTimeoutMinMs: 100 } } };
   const tasks = new LeadershipTasks(
     contextWith({ ...parts, options: {}, driver: { wake() {} }, onThrow: () => {}, onIdle: () => {} }),
   );
