@@ -7,7 +7,14 @@
 
 export { defaultSnapshotMinBytes, type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export { guardCallback } from './contracts/guard-callback.js';
-export type { CallName, CommandNeeds, MachineCode, OwnCall, Trials } from './contracts/machine-hooks.js';
+export type {
+  CallName,
+  CommandNeeds,
+  InstanceWarnings,
+  MachineCode,
+  OwnCall,
+  Trials,
+} from './contracts/machine-hooks.js';
 export { plainCopy } from './contracts/plain-copy.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
@@ -30,6 +37,7 @@ export { onAbort } from './util/on-abort.js';
 export { having, isMethod } from './util/optional-methods.js';
 export { reduceError, withoutCredentials } from './util/reduce-error.js';
 export { releaseAll } from './util/release.js';
+export { RestoreStream } from './util/restore-stream.js';
 
 /** @deprecated Checks nothing. `@raft/node` and `@raft/coordination` of release 0.5.0 do not load without this name. */
 export function checkPackageVersions(): void {}

@@ -112,6 +112,18 @@ export interface VersionedParts {
   differing?(digest: string, other: string): readonly string[];
   /** Default: a part's migrations are not tried. */
   trialsOf?(part: string): Trials;
+  /** Called once at the start, with a function that makes the warnings for the instance of a part. */
+  useWarnings?(warningsOf: (part: string, instance: object) => InstanceWarnings): void;
+}
+
+/** What the caller of a state machine reports about one instance, so that the node can warn of mistakes. @internal */
+export interface InstanceWarnings {
+  /** Call it before the state changes. It warns if another node has used the instance. */
+  changing(): void;
+  /** A snapshot has replaced the state. */
+  restored(): void;
+  /** `restore` has resolved, and is still reading. */
+  lateRead(): void;
 }
 
 /** The ways to try the migrations of one state machine. The first that it has is used. @internal */

@@ -57,13 +57,16 @@ export interface Watcher<E = unknown> {
  * other, `snapshot` and `persistThrough`, and the stream of `snapshot` is read while later entries are applied.
  *
  * `apply` must be deterministic, depending only on the entry and the state: no clock, no randomness, and no I/O whose
- * result may differ between nodes.
+ * result may differ between nodes. Give every node a new instance, also for a restart.
+ *
+ * docs/guides/state-machine-class.md has a complete class to copy, its rules and its test.
  */
 export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown> extends HookMethods<C> {
   /**
    * Changes the state and returns the caller's result. Throw `CommandRejected` to reject a command deterministically:
    * it counts as applied and the caller gets `RAFT_COMMAND_REJECTED`. Any other throw stops the node with
-   * `RAFT_STATE_MACHINE_FAILED`: an entry is never skipped.
+   * `RAFT_STATE_MACHINE_FAILED`: an entry is never skipped. The result must not change afterwards: return a copy of a
+   * record that later commands change.
    */
   apply(entry: AppliedEntry<C>): R | Promise<R>;
   /**
@@ -85,16 +88,17 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    */
   snapshot(context?: SnapshotContext): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
   /**
-   * Replaces the entire state from a snapshot. Chunk boundaries may differ from those written. A persistent state
-   * machine must have made the new state durable when this resolves. Core first closes the open stream of its
-   * `snapshot`, and waits up to 30 s for that.
+   * Replaces the entire state from a snapshot. Chunk boundaries may differ from those written. Resolve only when the
+   * whole state is in place, because the next entry is applied at once. A persistent state machine must have made the
+   * new state durable by then. Core first closes the open stream of its `snapshot`, and waits up to 30 s for that.
    */
   restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): void | Promise<void>;
   /**
    * A hash of the entire state, such as a checksum that `apply` maintains: equal for equal states, and very likely
-   * different otherwise. Members compare it periodically, and one that differs from a majority stops. Called between
-   * applies; must be cheap and synchronous (a promise causes a warning). To change how it is computed, first roll out a version without a digest. Default: only the
-   * log and some results are compared.
+   * different otherwise. Members compare it periodically, and one that differs from a majority stops. The node calls it
+   * after almost every batch of commands, so keep a running hash, and do not read the whole state. It must be
+   * synchronous (a promise causes a warning). To change how it is computed, first roll out a version without a digest.
+   * Default: only the log and some results are compared.
    *
    * A node with a digest also takes a snapshot when it stops gracefully, and after a crash refuses to start if the replay
    * gives another state: see docs/guides/state-machines.md#restarting-with-changed-code.

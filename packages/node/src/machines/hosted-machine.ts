@@ -18,10 +18,12 @@ import {
   commandTypeOf,
   commandTypesOf,
   having,
+  type InstanceWarnings,
   isMethod,
   isPromiseLike,
   methodTypeProblems,
   type OwnCall,
+  RestoreStream,
   type Trials,
   UnknownCommand,
 } from '@raft/core/internal';
@@ -49,6 +51,8 @@ export class HostedMachine {
   version = 0;
   /** The version at which the state machine would start; 0 while some member lacks it. */
   startVersion = 0;
+  /** Set by the node at its start. */
+  warnings: InstanceWarnings | undefined;
   readonly #codecs: MachineCodecs;
   readonly #called: (call: OwnCall) => void;
   /** Resolves to the snapshot of the initial state, once a query has had that state migrated. See `#preview`. */
@@ -76,6 +80,7 @@ export class HostedMachine {
     this.#codecs = codecsOf(codec);
     this.#called = (call) => {
       this.#digest = undefined;
+      this.warnings?.changing();
       called(call);
     };
   }
@@ -216,7 +221,10 @@ export class HostedMachine {
   async restore(snapshot: AsyncIterable<Uint8Array>, context: SnapshotContext): Promise<void> {
     await this.#initial?.catch(() => {});
     this.#initial = undefined;
-    await this.machine.restore(snapshot, context);
+    const stream = new RestoreStream(snapshot, () => this.warnings?.lateRead());
+    await this.machine.restore(stream.chunks, context);
+    stream.resolved();
+    this.warnings?.restored();
     this.#digest = undefined;
     this.version = context.version;
   }

@@ -81,6 +81,9 @@ export class MapWithMachines implements StateMachine {
         digests: () => tableOf(this.#active, (one) => String(one.digest() ?? '') || undefined),
         differing: (digest, other) => this.#differing(digest.split(' '), other.split(' ')),
         trialsOf: (part) => this.#all.find(({ name }) => name === part)?.trials ?? {},
+        useWarnings: (warningsOf) => {
+          for (const one of this.#all) one.warnings = warningsOf(one.name, one.machine);
+        },
         raise: async (versions, entry) => {
           for (const one of this.#all) await one.raise(versions[one.name] ?? 0, entry);
           this.#versionsChanged();

@@ -3,12 +3,11 @@ import { RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
-import { restoreContext, splitState } from '../../disk/snapshot-format.js';
+import { splitState } from '../../disk/snapshot-format.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
-import { having } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -17,6 +16,7 @@ import type { Proposals } from '../writes/proposals.js';
 import { ApplyTimer } from './apply-timer.js';
 import { type Capture, Capturer, type Position } from './capturer.js';
 import { withDiskAdvice } from './disk-advice.js';
+import { resultAtOf } from './machine-errors.js';
 import type { MachineRunner } from './machine-runner.js';
 import type { ReplayGuard } from './replay-guard.js';
 import type { StateHashes } from './state-hashes.js';
@@ -101,8 +101,8 @@ export class Applier<C, R, Q, A> {
     this.parts.stateHashes.startAt(index, machineApplied > index);
     this.clusterTime = clusterTime;
     this.parts.runner.outcomes.startAfter(index);
-    this.parts.runner.readWakeTime();
     this.parts.runner.changedAt = Math.max(index, machineApplied);
+    this.parts.runner.readWakeTime();
     this.parts.applied.advance(index);
   }
 
@@ -436,19 +436,18 @@ export class Applier<C, R, Q, A> {
     runner.outcomes.startAfter(entry.index);
     if (entry.type === EntryType.control) runner.replayControl(entry);
     if (entry.type !== EntryType.session) return undefined as R;
-    return sessions.replay(entry, having(stateMachine, 'resultAt')?.resultAt.bind(stateMachine)) as Promise<R>;
+    return sessions.replay(entry, resultAtOf(stateMachine)) as Promise<R>;
   }
 
   private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
-    const { stateMachine, sessions, store, applied, proposals, onRestored, runner } = this.parts;
+    const { sessions, store, applied, proposals, onRestored, runner, machineCalls } = this.parts;
     await this.capturer.closeStreams();
     const state = await splitState(store.stream(snapshot));
     await sessions.restore(state.sessions);
     await applied.holdAfterQueries();
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);
-    const context = restoreContext(snapshot.metadata, runner.version);
-    await this.parts.machineCalls.track('restore', stateMachine.restore(state.machine, context));
+    await runner.restore(state.machine, snapshot.metadata, machineCalls);
     runner.warnOfRestoredState();
     runner.changedAt = snapshot.metadata.index;
     runner.outcomes.startAfter(snapshot.metadata.index);

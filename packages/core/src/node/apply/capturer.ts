@@ -6,6 +6,8 @@ import type { Sessions } from '../../sessions/sessions.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { diskAdvice } from './disk-advice.js';
+import { describeFailure } from './machine-errors.js';
 
 /**
  * How long a restore waits for the state machine's snapshot streams to close. Without a limit, a stream that hangs
@@ -33,6 +35,17 @@ export interface CapturerParts extends Pick<ContextWith<'machineCalls'>, 'clock'
   readonly runner: { readonly version: number };
 }
 
+/** Names `snapshot` in its error. The snapshotter reports the failure, and tries again later. */
+function snapshotFailure(index: number, error: unknown): unknown {
+  if (error instanceof RaftError) return error;
+  const what = describeFailure({ method: 'snapshot', place: `at entry ${index}` }, error);
+  const next = diskAdvice(error) === undefined ? 'Correct snapshot()' : 'Free some space on its disk';
+  return new SnapshotMethodError(`${what}. ${next}: the log grows until a snapshot succeeds`, { cause: error });
+}
+
+/** An error of the state machine's `snapshot` or of its stream, which is the `cause`. */
+export class SnapshotMethodError extends Error {}
+
 /** Captures the sessions and the state machine. The applier calls it between two applies. */
 export class Capturer {
   /** Rejects the pending wait for the state machine's `snapshot()`; null until there has been such a wait. */
@@ -49,10 +62,18 @@ export class Capturer {
     const { version } = runner;
     const isPersistent = isMethod(stateMachine.lastApplied);
     const context = isPersistent ? { version, index: position.index } : { version };
-    const chunks = startStream(await this.unlessAbandoned(stateMachine.snapshot(context)))[Symbol.asyncIterator]();
+    const fail = (error: unknown): never => {
+      throw snapshotFailure(position.index, error);
+    };
+    let chunks: AsyncIterator<Uint8Array>;
+    try {
+      chunks = startStream(await this.unlessAbandoned(stateMachine.snapshot(context)))[Symbol.asyncIterator]();
+    } catch (error) {
+      return fail(error);
+    }
     const close = async (): Promise<unknown> => chunks.return?.().finally(() => this.open.delete(close));
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
-      const result = await machineCalls.track('stream', chunks.next());
+      const result = await machineCalls.track('stream', chunks.next()).catch(fail);
       if (result.done === true) this.open.delete(close);
       return result;
     };

@@ -1,26 +1,38 @@
 import type { LogEntry } from '../../contracts/entry-block.js';
 import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { OwnCall } from '../../contracts/machine-hooks.js';
+import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { EntryContext } from '../../contracts/state-machine.js';
+import { restoreContext } from '../../disk/snapshot-format.js';
 import { decodeControl } from '../../log/control-entry.js';
 import type { LogPosition } from '../../log/terms.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import { having, isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
+import { RestoreStream } from '../../util/restore-stream.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
-import { DigestWarning } from './digest-warning.js';
+import type { MachineCalls } from '../telemetry/machine-calls.js';
+import { type SlowCalls, slowCallMs } from '../telemetry/slow-calls.js';
 import { diskAdvice } from './disk-advice.js';
+import { describeFailure, type MethodCall, methodFailure } from './machine-errors.js';
+import { MachineWarnings } from './machine-warnings.js';
 import { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
 
-function failure({ index, term }: LogEntry, error: unknown, next: string): RaftError {
-  const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
+/** What runs for an entry: a method of the state machine, or `decode` of its codec. */
+type EntryMethod = MethodCall['method'] | 'decode';
+
+function failure({ index, term }: LogEntry, method: EntryMethod, error: unknown, next: string): RaftError {
+  const what =
+    method === 'decode'
+      ? `the state machine failed on entry ${index}, in decode() of its codec: ${RaftError.from(error).message}`
+      : describeFailure({ method, place: `on entry ${index}` }, error);
   const message = `${what}. The node has stopped without skipping the entry; ${diskAdvice(error) ?? next}`;
-  return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { index, term } });
+  return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { index, term, method } });
 }
 
 const fixAdvice = 'fix the state machine and start it again';
@@ -43,7 +55,7 @@ export class MachineRunner<C, R> {
   /** The state has not changed after this index. */
   changedAt = 0;
   readonly outcomes: Outcomes;
-  readonly digestWarning: DigestWarning;
+  readonly warnings: MachineWarnings;
   /**
    * Whether an earlier process may have applied the entry. `ReplayCheck` then decides whether an unknown command stops
    * the node.
@@ -64,10 +76,12 @@ export class MachineRunner<C, R> {
   constructor(
     private readonly options: NodeOptions<C, R>,
     private readonly log: { readonly replayedTo: number } = { replayedTo: 0 },
+    private readonly slowCalls?: Pick<SlowCalls, 'add'>,
   ) {
     const { stateMachine, hooks, code } = options;
     this.outcomes = new Outcomes(hooks.digestCoversResults?.(stateMachine) !== true);
-    this.digestWarning = new DigestWarning(options);
+    this.warnings = new MachineWarnings(options, stateMachine);
+    hooks.parts?.useWarnings?.((part, instance) => new MachineWarnings(options, instance, part));
     this.tracksCalls = code.isReplayed && hooks.parts?.takeCall === undefined;
   }
 
@@ -95,9 +109,24 @@ export class MachineRunner<C, R> {
 
   /** The digest of each of the application's state machines, by name. */
   digests(): Readonly<Record<string, string>> {
-    const digests = this.readDigests();
-    this.digestWarning.check(Object.values(digests));
+    const digests = this.callDigest(() => this.readDigests());
+    this.warnings.checkDigests(Object.values(digests));
     return digests;
+  }
+
+  /** Runs `read`, which calls the state machine's `digest`, and names that method if it is slow or throws. */
+  callDigest<T>(read: () => T): T {
+    const { clock } = this.options;
+    const index = this.changedAt;
+    const startedAt = clock.now();
+    try {
+      return read();
+    } catch (error) {
+      throw methodFailure({ method: 'digest', place: `after entry ${index}` }, error);
+    } finally {
+      const ms = clock.now() - startedAt;
+      if (ms >= slowCallMs) this.slowCalls?.add({ kind: 'digest', index }, ms, ms);
+    }
   }
 
   private readDigests(): Readonly<Record<string, string>> {
@@ -111,6 +140,27 @@ export class MachineRunner<C, R> {
   setVersion(version: number): void {
     checkApplicationVersion(version, this.options.applicationVersion);
     this.version = version;
+  }
+
+  /** Replaces the state by that of a snapshot. Set the snapshot's version first. */
+  async restore(
+    source: AsyncIterable<Uint8Array>,
+    snapshot: SnapshotMetadata,
+    machineCalls: Pick<MachineCalls, 'track'>,
+  ): Promise<void> {
+    const stream = new RestoreStream(source, () => this.warnings.lateRead());
+    const restore = async (): Promise<void> => {
+      await this.options.stateMachine.restore(stream.chunks, restoreContext(snapshot, this.version));
+      stream.resolved();
+    };
+    try {
+      await machineCalls.track('restore', restore());
+    } catch (error) {
+      // An error of the store only passes through `restore`.
+      if (stream.hasFailed) throw error;
+      throw methodFailure({ method: 'restore', place: `on the snapshot at entry ${snapshot.index}` }, error);
+    }
+    this.warnings.restored();
   }
 
   warnOfRestoredState(): void {
@@ -128,9 +178,13 @@ export class MachineRunner<C, R> {
   /** Refreshes `wakeTime` from the state machine. Call it between applies, whenever the state may have changed. */
   readWakeTime(): void {
     const { stateMachine } = this.options;
-    const time = isMethod(stateMachine.nextWakeTime) ? (stateMachine.nextWakeTime() ?? undefined) : undefined;
-    // Convert to a number: a database driver may return a bigint, on which the leader's timer arithmetic would throw.
-    this.wakeTime = time === undefined ? undefined : Number(time);
+    try {
+      const time = isMethod(stateMachine.nextWakeTime) ? (stateMachine.nextWakeTime() ?? undefined) : undefined;
+      // Convert to a number: a database driver may return a bigint, on which the leader's timer arithmetic would throw.
+      this.wakeTime = time === undefined ? undefined : Number(time);
+    } catch (error) {
+      throw methodFailure({ method: 'nextWakeTime', place: `after entry ${this.changedAt}` }, error);
+    }
   }
 
   applyCommand(entry: LogEntry, data: Uint8Array): R | Rejection | Promise<R | Rejection> {
@@ -138,13 +192,16 @@ export class MachineRunner<C, R> {
     const { stateMachine, hooks, codec, skipEntries } = this.options;
     const { version } = this;
     this.appliedCommands++;
+    this.warnings.changing();
     if (index <= this.log.replayedTo) this.replayedCommands++;
     this.changedAt = index;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
+    let method: EntryMethod = 'decode';
     try {
       const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data, stateMachine) as C | undefined);
       const command = decoded ?? codec.decode(data);
       this.command = command;
+      method = 'versionOf';
       // Check the version again: a member with older code does not know which version the command needs, and may have
       // proposed it.
       const needed = isMethod(stateMachine.versionOf) ? (stateMachine.versionOf(command) ?? 1) : 1;
@@ -152,14 +209,15 @@ export class MachineRunner<C, R> {
       if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'command', type: commandTypeOf(command) };
       if (stateMachine.commandTypes !== undefined) this.checkKnown(command);
       if (this.wasRejected(index)) hooks.keepRejected?.(index, keptRejection);
+      method = 'apply';
       const result = stateMachine.apply({ index, term, command, clusterTime, wallTime, version });
       if (!isPromiseLike(result)) return this.succeeded(index, result);
       return result.then(
         (value) => this.succeeded(index, value),
-        (error: unknown) => this.thrown(entry, error),
+        (error: unknown) => this.thrown(entry, 'apply', error),
       );
     } catch (error) {
-      return this.thrown(entry, error);
+      return this.thrown(entry, method, error);
     }
   }
 
@@ -169,7 +227,7 @@ export class MachineRunner<C, R> {
     if (control.kind === 'wake') {
       // With null, released programs may have wake-ups in their logs, which do nothing.
       if (!isMethod(stateMachine.onWake) && stateMachine.onWake !== null) {
-        throw failure(entry, 'it has no onWake', 'deploy the code that the leader had, and start it again');
+        throw failure(entry, 'onWake', 'it has no onWake', 'deploy the code that the leader had, and start it again');
       }
       // The wake-up may no longer be due: two leaders may each have appended a wake-up for the same time, or a command
       // may have changed the wake time.
@@ -177,13 +235,13 @@ export class MachineRunner<C, R> {
       if (!((this.wakeTime ?? Number.POSITIVE_INFINITY) <= entry.clusterTime)) return undefined;
       this.outcomes.result(entry.index, undefined);
       if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'wake-up' };
-      return this.call(entry, (context) => stateMachine.onWake?.(context));
+      return this.call(entry, 'onWake', (context) => stateMachine.onWake?.(context));
     }
     const previousVersion = this.version;
     const { clock, parts } = control;
     if (parts !== undefined) {
       checkPartVersions(parts, hooks.parts?.supported);
-      return this.call(entry, (context) => hooks.parts?.raise(parts, context));
+      return this.call(entry, 'onVersionChange', (context) => hooks.parts?.raise(parts, context));
     }
     if (control.version <= previousVersion) {
       if (clock === undefined) return undefined;
@@ -191,7 +249,7 @@ export class MachineRunner<C, R> {
       // map that the application's state machine wraps.
       if (this.tracksCalls && hooks.onClock !== undefined) this.lastCall = { part: wholeMachine, kind: 'wake-up' };
       // No outcome is recorded for this entry. Earlier releases record none, and would report a difference.
-      return this.call(entry, (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));
+      return this.call(entry, 'onWake', (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));
     }
     this.outcomes.result(entry.index, undefined);
     this.setVersion(control.version);
@@ -199,7 +257,7 @@ export class MachineRunner<C, R> {
       this.options.logger.info({ version: this.version, index: entry.index }, 'the application version has risen');
     }
     if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'migration' };
-    return this.call(entry, (context) => {
+    return this.call(entry, 'onVersionChange', (context) => {
       const changed = having(stateMachine, 'onVersionChange')?.onVersionChange({ ...context, previousVersion });
       const record = (): void => clock && hooks.onClock?.({ ...context, ...clock });
       return isPromiseLike(changed) ? changed.then(record) : record();
@@ -219,11 +277,16 @@ export class MachineRunner<C, R> {
     }
   }
 
-  private call(entry: LogEntry, hook: (context: EntryContext) => void | Promise<void>): undefined | Promise<undefined> {
+  private call(
+    entry: LogEntry,
+    method: EntryMethod,
+    hook: (context: EntryContext) => void | Promise<void>,
+  ): undefined | Promise<undefined> {
     const { index, term, clusterTime, wallTime } = entry;
     this.changedAt = index;
+    this.warnings.changing();
     const fail = (error: unknown): never => {
-      throw failure(entry, error, fixAdvice);
+      throw failure(entry, method, error, fixAdvice);
     };
     try {
       const done = hook({ index, term, clusterTime, wallTime, version: this.version });
@@ -264,12 +327,12 @@ export class MachineRunner<C, R> {
   }
 
   /** `CommandRejected` is a result. Any other error stops the node, because only an operator may skip an entry. */
-  private thrown(entry: LogEntry, error: unknown): Rejection {
+  private thrown(entry: LogEntry, method: EntryMethod, error: unknown): Rejection {
     const { index, term } = entry;
     if (error instanceof UnknownCommand && !this.wasAppliedBefore(entry)) throw this.lacking(entry, error);
     if (error instanceof CommandRejected) this.lastRejection = error;
     if (error instanceof CommandRejected) return this.reject(index, commandRejected(index, error));
     const skip = `If it stops every node, add '${index}:${term}' to skipEntries on all of them: see docs/guides/state-machines.md#a-command-that-stops-every-node`;
-    throw failure(entry, error, `${fixAdvice}. ${skip}`);
+    throw failure(entry, method, error, `${fixAdvice}. ${skip}`);
   }
 }

@@ -3,14 +3,15 @@ import { RaftError } from '../../contracts/errors.js';
 import { streamEither } from '../../disk/checkpoint.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { StoredState } from '../../disk/load.js';
-import { restoreContext, splitState } from '../../disk/snapshot-format.js';
+import { splitState } from '../../disk/snapshot-format.js';
 import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
-import { having, isMethod } from '../../util/optional-methods.js';
+import { isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
 import { callAtStart } from './disk-advice.js';
+import { resultAtOf } from './machine-errors.js';
 import type { MachineRunner } from './machine-runner.js';
 
 const maxEntries = 4_096;
@@ -18,7 +19,7 @@ const maxBytes = 4 * 1024 * 1024;
 
 export interface RecoverStateParts<R> {
   readonly options: NodeOptions<unknown, R>;
-  readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'replayControl' | 'warnOfRestoredState'>;
+  readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'restore' | 'replayControl' | 'warnOfRestoredState'>;
   readonly machineCalls: MachineCalls;
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
@@ -59,8 +60,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
     await sessions.restore(clients);
     parts.runner.setVersion(version);
     if (machineApplied < snapshotIndex) {
-      const context = restoreContext(snapshot.metadata, version);
-      await callAtStart(() => parts.machineCalls.track('restore', stateMachine.restore(machine, context)));
+      await callAtStart(() => parts.runner.restore(machine, snapshot.metadata, parts.machineCalls));
     }
     parts.runner.warnOfRestoredState();
   }
@@ -79,7 +79,7 @@ async function replaySessions<R>(
   from: number,
   to: number,
 ): Promise<void> {
-  const resultAt = having(options.stateMachine, 'resultAt')?.resultAt.bind(options.stateMachine);
+  const resultAt = resultAtOf(options.stateMachine);
   for (let next = from; next <= to; ) {
     const blocks = await durable.read(next, maxEntries, maxBytes, state.log.sizes);
     if (blocks.length === 0) throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is not in the log`);

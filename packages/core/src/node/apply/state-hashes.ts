@@ -23,6 +23,7 @@ export class StateHashes {
     private readonly stateMachine: Pick<StateMachine, 'digest'>,
     private readonly reached: (stateHash: StateHash) => void,
     private readonly partDigests: () => StateHash['parts'] = () => undefined,
+    private readonly callDigest: <T>(read: () => T) => T = (read) => read(),
   ) {}
 
   /** The index of the next hash. A batch of applies must not cross it. */
@@ -67,9 +68,11 @@ export class StateHashes {
   }
 
   private digests(): Pick<StateHash, 'state' | 'parts'> {
-    const state = String(having(this.stateMachine, 'digest')?.digest() ?? '');
-    const parts = state === '' ? this.partDigests() : undefined;
-    return parts === undefined ? { state } : { state, parts };
+    return this.callDigest(() => {
+      const state = String(having(this.stateMachine, 'digest')?.digest() ?? '');
+      const parts = state === '' ? this.partDigests() : undefined;
+      return parts === undefined ? { state } : { state, parts };
+    });
   }
 
   private remember({ index, term, type }: LogEntry, result: unknown): void {

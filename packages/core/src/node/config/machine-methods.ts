@@ -18,6 +18,22 @@ export function methodTypeProblems(machine: Machine): string[] {
     .map((name) => `${name} of the state machine must be a function, or be left out`);
 }
 
+/**
+ * The problem of a value that is no state machine, which would stop every node at the first command. An empty object
+ * is accepted: released programs that only elect a leader may give one. `checkCommand` rejects their commands.
+ */
+export function missingApplyProblems(machine: unknown): string[] {
+  if (typeof machine === 'function') return ['stateMachine is a class or a function: give a new instance of it'];
+  if (typeof machine !== 'object' || machine === null) return ['stateMachine is missing'];
+  const { apply, create } = machine as { readonly apply?: unknown; readonly create?: unknown };
+  const isEmpty = Object.getPrototypeOf(machine) === Object.prototype && Object.keys(machine).length === 0;
+  if (isMethod(apply) || isEmpty) return [];
+  const next = isMethod(create)
+    ? 'For a definition, spread its create() into the options: new RaftNode({ ...definition.create(), … })'
+    : 'Give an object with apply, query, snapshot and restore: see docs/guides/state-machine-class.md';
+  return [`stateMachine has no apply(). ${next}`];
+}
+
 /** The problems of optional methods that need each other. */
 export function methodPairProblems({ nextWakeTime, onWake, persistThrough, lastApplied }: Machine): string[] {
   const problems: string[] = [];

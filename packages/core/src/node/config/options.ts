@@ -24,7 +24,7 @@ import { jsonCodec, resultCodecOf } from '../encoding/codecs.js';
 import { Observers } from '../loop/observers.js';
 import { applicationVersionOf } from './application-version.js';
 import { NodeCode } from './machine-code.js';
-import { methodPairProblems, methodTypeProblems } from './machine-methods.js';
+import { methodPairProblems, methodTypeProblems, missingApplyProblems } from './machine-methods.js';
 
 /** The options of a `RaftNode`. */
 export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {
@@ -213,8 +213,12 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
     problems.push("skipEntries must be a list of INDEX:TERM, such as ['17:3']");
   }
   const machine = options.stateMachine ?? {};
-  problems.push(...methodTypeProblems(machine), ...methodPairProblems(machine));
-  for (const part of ['stateMachine', 'storage', 'transport'] as const) {
+  problems.push(
+    ...methodTypeProblems(machine),
+    ...methodPairProblems(machine),
+    ...missingApplyProblems(options.stateMachine),
+  );
+  for (const part of ['storage', 'transport'] as const) {
     if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);
   }
   return [

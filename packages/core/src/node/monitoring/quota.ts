@@ -1,7 +1,9 @@
 import type { HealthFinding } from '../../api/health.js';
+import { RaftError } from '../../contracts/errors.js';
 import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 import { having } from '../../util/optional-methods.js';
+import { warnUser } from '../../util/warn-user.js';
 import type { NodeContext } from '../context/context.js';
 
 type Usage = ReturnType<NonNullable<StateMachine['quotaUsage']>>;
@@ -15,6 +17,7 @@ const defaultNextStep = 'delete keys, or give the members more heap; if the quot
 export class QuotaMonitor {
   /** The cause that was last logged for a full state; undefined if no such message is current. */
   private loggedCause: string | undefined;
+  private hasFailed = false;
 
   constructor(private readonly context: NodeContext) {}
 
@@ -27,9 +30,17 @@ export class QuotaMonitor {
       const usage = having(this.context.options.stateMachine, 'quotaUsage')?.quotaUsage();
       // A database driver may count in bigints.
       return usage ? { bytes: Number(usage.bytes), quotaBytes: Number(usage.quotaBytes) } : undefined;
-    } catch {
+    } catch (error) {
+      this.warnOfFailure(error);
       return undefined;
     }
+  }
+
+  private warnOfFailure(error: unknown): void {
+    if (this.hasFailed) return;
+    this.hasFailed = true;
+    const what = `quotaUsage() of the state machine failed: ${RaftError.from(error).message}`;
+    warnUser(this.context.logger, `${what}. The node shows no quota while that lasts: correct quotaUsage()`);
   }
 
   /**

@@ -173,10 +173,11 @@ function withState<C, R, Q, A>(
   const stateHashes = new StateHashes(
     stateMachine,
     (stateHash) => {
-      below.runner.digestWarning.check([stateHash.state, ...Object.values(stateHash.parts ?? {})]);
+      below.runner.warnings.checkDigests([stateHash.state, ...Object.values(stateHash.parts ?? {})]);
       consistencyCheck.reached(stateHash);
     },
     () => options.hooks.parts?.digests?.(),
+    (read) => below.runner.callDigest(read),
   );
   const differingMembers = new DifferingMembers(below);
   const idleAt = (): number | null => (applier.isIdle ? below.applied.current : null);

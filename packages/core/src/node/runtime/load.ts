@@ -9,8 +9,8 @@ import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
 import { ChorePace } from '../../util/chore-pace.js';
 import { having } from '../../util/optional-methods.js';
-import { callAtStart } from '../apply/disk-advice.js';
 import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
+import { callMethod } from '../apply/machine-errors.js';
 import { MachineRunner } from '../apply/machine-runner.js';
 import { type RecoveredState, recoverState } from '../apply/replay.js';
 import { ReplayGuard } from '../apply/replay-guard.js';
@@ -41,7 +41,9 @@ export async function load<C, R, Q, A>(
   const { storage, stateMachine, logCacheBytes, clock } = options;
   const durable = new DurableLog(storage, options.syncWrites);
   const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)), new ChorePace(clock));
-  const kept = (await callAtStart(() => having(stateMachine, 'lastApplied')?.lastApplied())) ?? 0;
+  const readLastApplied = (): number | Promise<number> | undefined =>
+    having(stateMachine, 'lastApplied')?.lastApplied();
+  const kept = (await callMethod({ method: 'lastApplied', place: 'at the start' }, readLastApplied)) ?? 0;
   await requireCheckpointedState(storage, kept);
   const last = await lastBeforeRecovery(storage);
   const reading = {
@@ -59,7 +61,7 @@ export async function load<C, R, Q, A>(
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
   const { log } = start.state;
   log.replayedTo = log.lastIndex;
-  const runner = new MachineRunner<C, R>(options, log);
+  const runner = new MachineRunner<C, R>(options, log, machineCalls.slow);
   const onFailure = (error: unknown): void => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
   const replayGuard = await ReplayGuard.load({ options, runner, log, onFailure });
   const recovered = await recoverState({

@@ -7,7 +7,7 @@ import type { SnapshotKey } from '../../disk/keys.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { chunksOf } from '../../util/chunks.js';
 import type { Applier } from '../apply/applier.js';
-import type { Capture } from '../apply/capturer.js';
+import { type Capture, SnapshotMethodError } from '../apply/capturer.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { SnapshotRoom } from './room.js';
@@ -95,7 +95,8 @@ export class Snapshotter {
       .catch((error: unknown) => {
         if (error instanceof RaftError && untimely.has(error.code)) throw error;
         const message = `the snapshot failed: ${RaftError.from(error).message}`;
-        const failure = new RaftError('RAFT_SNAPSHOT_FAILED', `${message}; nothing was lost`, { cause: error });
+        const cause = error instanceof SnapshotMethodError ? error.cause : error;
+        const failure = new RaftError('RAFT_SNAPSHOT_FAILED', `${message}; nothing was lost`, { cause });
         this.parts.onFailed(failure, kind);
         throw failure;
       })

@@ -2,7 +2,7 @@ import type { CallName, MachineHooks } from '../../contracts/machine-hooks.js';
 import { commandTypeOf } from '../config/machine-code.js';
 
 /**
- * `entry` is a wake-up or a migration, and `stream` is the wait for the next chunk of a snapshot. The last four are the
+ * `entry` is a wake-up or a migration, and `stream` is the wait for the next chunk of a snapshot. The last five are the
  * names of methods.
  */
 export type CallKind =
@@ -10,6 +10,7 @@ export type CallKind =
   | 'query'
   | 'entry'
   | 'stream'
+  | 'digest'
   | 'snapshot'
   | 'restore'
   | 'persistThrough'

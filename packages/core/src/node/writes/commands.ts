@@ -13,6 +13,11 @@ import { tooLarge } from '../loop/error-factories.js';
 
 type CommandOptions<C> = NodeContext<C>['options'];
 
+/** A throw is how `validate` rejects a command, but from `versionOf` it is a mistake that the error must name. */
+const inVersionOf = 'versionOf() of the state machine failed on it: ';
+const withoutApply =
+  'the state machine has no apply(), so it takes no commands: see docs/guides/state-machine-class.md';
+
 /** A valid command as it was at its call. The caller may change `original` while the command waits or is retried. */
 export class EncodedCommand {
   constructor(
@@ -52,13 +57,16 @@ export function checkCommand<C>(
   data: Uint8Array,
   { codec, stateMachine, hooks, code }: CommandOptions<C>,
 ): number | CommandNeeds {
+  if (!isMethod(stateMachine.apply)) throw new RaftError('RAFT_INVALID_COMMAND', withoutApply);
   const listsTypes = code.own.commandTypes?.[wholeMachine] !== undefined;
   if (!isMethod(stateMachine.validate) && !isMethod(stateMachine.versionOf) && !listsTypes) return 1;
+  let prefix = '';
   try {
     const ofPart = hooks.check?.(original) as CommandNeeds | undefined;
     if (ofPart !== undefined) return known(ofPart, code);
     // In the common case, skip the round trip through the codec. `apply` checks the version again.
     if (!isMethod(stateMachine.validate) && !listsTypes && !sharesMemory(codec) && isPlain(original)) {
+      prefix = inVersionOf;
       return Number(stateMachine.versionOf!(original) ?? 1);
     }
     // A copy, because `decode` may keep or modify its input.
@@ -69,12 +77,14 @@ export function checkCommand<C>(
       result.then(undefined, () => {});
       throw new Error('validate() must be synchronous');
     }
+    prefix = inVersionOf;
     const version = isMethod(stateMachine.versionOf) ? Number(stateMachine.versionOf(command) ?? 1) : 1;
+    prefix = '';
     return listsTypes ? known({ part: wholeMachine, version, type: commandTypeOf(command) }, code) : version;
   } catch (cause) {
     const why = RaftError.from(cause).message;
     const details = { ...(cause instanceof CommandRejected && { reason: cause.reason }), ...nameAndCodeOf(cause) };
-    throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${why}`, { cause, details });
+    throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${prefix}${why}`, { cause, details });
   }
 }
 

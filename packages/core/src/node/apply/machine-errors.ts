@@ -1,0 +1,52 @@
+import { CommandRejected, RaftError } from '../../contracts/errors.js';
+import type { StateMachine } from '../../contracts/state-machine.js';
+import { isMethod } from '../../util/optional-methods.js';
+import { diskAdvice } from './disk-advice.js';
+
+/** A call of one of the state machine's methods, as an error names it. */
+export interface MethodCall {
+  readonly method: keyof StateMachine;
+  /** The entry or snapshot that the call is about, such as `on the snapshot at entry 12`. */
+  readonly place: string;
+}
+
+/**
+ * The first sentence of every error of a method. `@raft/config` finds the application's own words by
+ * `the state machine failed`, and does not reword them.
+ */
+export function describeFailure({ method, place }: MethodCall, error: unknown): string {
+  return `${method}() of the state machine failed ${place}: ${RaftError.from(error).message}`;
+}
+
+/**
+ * The error that stops the node after a method has thrown. A `RaftError` stays as it is: the state machines that ship
+ * with these packages throw one with its own code and advice, as for a snapshot of a newer format.
+ */
+export function methodFailure(call: MethodCall, error: unknown): RaftError {
+  if (error instanceof RaftError) return error;
+  const next = diskAdvice(error) ?? `its data are intact. Correct ${call.method}(), and start the node again`;
+  const message = `${describeFailure(call, error)}. The node has stopped; ${next}`;
+  return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { method: call.method } });
+}
+
+/** Awaits a call of the state machine whose error must stop the node. */
+export async function callMethod<T>(call: MethodCall, run: () => T | Promise<T>): Promise<T> {
+  try {
+    return await run();
+  } catch (error) {
+    throw methodFailure(call, error);
+  }
+}
+
+/** The state machine's `resultAt`, with errors that name it. A `CommandRejected` is a result, and passes unchanged. */
+export function resultAtOf<R>(machine: Pick<StateMachine<never, R>, 'resultAt'>): StateMachine<never, R>['resultAt'] {
+  if (!isMethod(machine.resultAt)) return undefined;
+  return async (index) => {
+    try {
+      return await machine.resultAt!(index);
+    } catch (error) {
+      if (error instanceof CommandRejected) throw error;
+      throw methodFailure({ method: 'resultAt', place: `for entry ${index}` }, error);
+    }
+  };
+}
