@@ -1,6 +1,8 @@
 import type { StateMachine } from '@raft/core';
 import { answersOf } from './answers.js';
-import { collect, mustEqual, outcome, pieces, resultOf } from './steps.js';
+import { pieces, restore } from './restore.js';
+import type { Cases } from './samples.js';
+import { collect, mustEqual, outcome, resultOf } from './steps.js';
 import { contextOf, type StateMachineSubject } from './subject.js';
 
 /** As in a real log, `apply` does not see every index. */
@@ -82,7 +84,7 @@ class Restarts<C, R, Q, A> {
 export function persistenceCases<C, R, Q, A>(
   subject: StateMachineSubject<C, R, Q, A>,
   commands: (seed: number) => C[],
-): Record<string, () => Promise<void>> {
+): Cases {
   if (subject.reopen === undefined) return {};
   const prepare = (seed: number): Promise<Restarts<C, R, Q, A>> => new Restarts(subject, commands(seed)).prepare();
   return {
@@ -112,7 +114,7 @@ export function persistenceCases<C, R, Q, A>(
       const bytes = await collect(await run.machine.snapshot(context));
       run.machine = subject.create();
       for (const [i, command] of commands(16).slice(0, 20).entries()) await outcome(run.machine, command, i + 1);
-      await run.machine.restore(pieces(bytes, 4_096), context);
+      await restore(run.machine, pieces(bytes, 4_096), context);
       await run.restart();
       await run.mustBeAt(301, 'a restart has lost the restored state');
       await run.applyThrough(600);

@@ -1,4 +1,5 @@
-import { CommandRejected, type StateMachine, startStream } from '@raft/core';
+import { CommandRejected, RaftError, type StateMachine, startStream } from '@raft/core';
+import { display } from '../linearizability/canonical.js';
 import { canonical } from '../linearizability/index.js';
 import { difference } from './answers.js';
 import { contextOf } from './subject.js';
@@ -13,16 +14,28 @@ export async function resultOf(call: () => unknown): Promise<string> {
   }
 }
 
-/** Applies a command as entry `index`. */
-export function outcome<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: C, index: number): Promise<string> {
+/** Applies a command as entry `index`. It throws `CommandRejected` as it is, and explains any other error. */
+export async function apply<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: C, index: number): Promise<R> {
   const time = index * 10;
-  return resultOf(() =>
-    machine.apply({ index, term: 1, command, clusterTime: time, wallTime: time, ...contextOf(machine) }),
-  );
+  try {
+    return await machine.apply({ index, term: 1, command, clusterTime: time, wallTime: time, ...contextOf(machine) });
+  } catch (cause) {
+    if (cause instanceof CommandRejected) throw cause;
+    const what = `apply() threw for the command ${display(command)}: ${RaftError.from(cause).message}`;
+    throw new Error(`${what}. That would stop every node: to reject a command, throw CommandRejected`, { cause });
+  }
 }
 
-export async function* pieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+/** Applies a command as entry `index`, and returns its result or rejection as text. */
+export function outcome<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: C, index: number): Promise<string> {
+  return resultOf(() => apply(machine, command, index));
+}
+
+/** The digest as members compare it. It is empty if the state machine has none, or has turned it off. */
+export function digestOf(machine: Pick<StateMachine, 'digest'>): string {
+  const value: unknown = typeof machine.digest === 'function' ? machine.digest() : undefined;
+  if (value instanceof Promise) throw new Error('digest() returned a promise: make it synchronous');
+  return String(value ?? '');
 }
 
 export async function collect(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {

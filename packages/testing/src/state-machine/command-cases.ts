@@ -1,0 +1,92 @@
+import { CommandRejected } from '@raft/core';
+import { display } from '../linearizability/canonical.js';
+import { canonical } from '../linearizability/index.js';
+import { difference } from './answers.js';
+import type { Cases, Samples } from './samples.js';
+import { withShiftedClock } from './shifted-clock.js';
+import { apply, digestOf, mustEqual, outcome } from './steps.js';
+
+/** How many of the first commands the tests follow step by step, with all queries after each. */
+const steps = 60;
+
+/** A value that a state machine has returned, and its text at that time. */
+interface Returned {
+  readonly what: string;
+  readonly value: unknown;
+  readonly text: string;
+}
+
+/** The tests of `apply`, `query` and `digest`. */
+export function commandCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
+  const { subject } = samples;
+  return {
+    'gives the same results for the same commands': async () => {
+      const what = 'two instances differ after the same commands. Use no clock, randomness or shared variable';
+      const one = subject.create();
+      const other = subject.create();
+      const copies = samples.commands(1);
+      for (const [i, command] of samples.commands(1).entries()) {
+        // Shift only some commands: a duration with both ends shifted would still agree.
+        const run = (): Promise<string> => outcome(other, copies[i]!, i + 1);
+        const there = i % 2 === 0 ? await run() : await withShiftedClock(run);
+        mustEqual(await outcome(one, command, i + 1), there, `${what}. The result of command ${i + 1}`);
+      }
+      mustEqual(await samples.answers(one), await samples.answers(other), `${what}. The answers`);
+    },
+
+    'is not changed by queries': async () => {
+      const what = 'query() changes the state, but only one node runs a query';
+      const machine = await samples.applied(2);
+      mustEqual(await samples.answers(machine), await samples.answers(machine), what);
+      // Also catches a query whose side effect shows only in later commands.
+      const unasked = await samples.applied(2);
+      mustEqual(await samples.continue(unasked, 10), await samples.continue(machine, 10), what);
+    },
+
+    'returns results and answers that later commands do not change': async () => {
+      const machine = subject.create();
+      const results: Returned[] = [];
+      let answers: Returned[] = [];
+      for (const [i, command] of samples.commands(17).slice(0, steps).entries()) {
+        const result = await apply(machine, command, i + 1).catch(reasonOf);
+        for (const earlier of [...results, ...answers]) mustBeUnchanged(earlier);
+        // Only the latest answers are kept, because there may be thousands of queries.
+        answers = [];
+        results.push({ what: `the result of apply() for command ${i + 1}`, value: result, text: canonical(result) });
+        for (const query of subject.queries) {
+          const value = await machine.query(query);
+          answers.push({ what: `the answer of query() to ${display(query)}`, value, text: canonical(value) });
+        }
+      }
+    },
+
+    'changes its digest when its answers change, if it has digest()': async () => {
+      const machine = subject.create();
+      let before = { digest: digestOf(machine), answers: await samples.answers(machine) };
+      for (const [i, command] of samples.commands(18).slice(0, steps).entries()) {
+        const shown = display(command);
+        await outcome(machine, command, i + 1);
+        const after = { digest: digestOf(machine), answers: await samples.answers(machine) };
+        if (after.digest !== '' && after.digest === before.digest && after.answers !== before.answers) {
+          const what = `digest() stayed ${after.digest} although the command ${shown} changed the state`;
+          const next = 'Members that differ would go unnoticed: let the digest cover every field of every record';
+          throw new Error(`${what} (${difference(before.answers, after.answers)}). ${next}`);
+        }
+        before = after;
+      }
+    },
+  };
+}
+
+/** The caller gets the reason of a rejection as it gets a result. */
+function reasonOf(error: unknown): unknown {
+  if (error instanceof CommandRejected) return error.reason;
+  throw error;
+}
+
+function mustBeUnchanged({ what, value, text }: Returned): void {
+  const now = canonical(value);
+  if (now === text) return;
+  const next = 'Its caller would see the effects of later commands: return a copy, or never change a stored record';
+  throw new Error(`${what} changed after a later command: ${text} became ${now}. ${next}`);
+}
