@@ -24,7 +24,7 @@ export function readPage(root, path) {
 
 /**
  * Returns the type errors. Each block is a module. It imports what the package of its page has, and then what any other has.
- * A relative path may start at the root of the checkout.
+ * A relative path may start at the root of the checkout. `./NAME.mts` is the block of the same page that begins with `// NAME.mts`.
  * @param {string} root
  * @param {{ path: string, place: string, code: string, context: string }[]} blocks
  */
@@ -38,6 +38,7 @@ export function compileBlocks(root, blocks) {
     typeRoots: [join(root, 'node_modules/@types')],
     skipLibCheck: true,
     allowJs: true,
+    allowImportingTsExtensions: true,
     experimentalDecorators: true,
     paths: { '$app/env': [join(root, 'tooling/test/fixtures/sveltekit-env.d.mts')] },
   };
@@ -56,6 +57,10 @@ export function compileBlocks(root, blocks) {
   const fallbacks = folders.map((folder) => join(root, folder, 'block.mts'));
   host.resolveModuleNameLiterals = (literals, from, _redirect, _options, source) =>
     literals.map((literal) => {
+      const isImported = (/** @type {(typeof blocks)[number]} */ { path, code }) =>
+        path === files.get(from)?.path && code.startsWith(`// ${literal.text.slice('./'.length)}\n`);
+      const sibling = [...files].find(([, block]) => isImported(block))?.[0];
+      if (sibling !== undefined) return { resolvedModule: { resolvedFileName: sibling, extension: ts.Extension.Mts } };
       const mode = ts.getModeForUsageLocation(source, literal, options);
       const resolve = (/** @type {string} */ file) =>
         ts.resolveModuleName(literal.text, file, options, host, cache, undefined, mode);

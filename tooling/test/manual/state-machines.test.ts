@@ -1,9 +1,7 @@
-import * as consumers from 'node:stream/consumers';
-import { crc32 } from 'node:zlib';
-import * as core from '@raft/core';
 import { stateMachineConformance } from '@raft/testing/state-machine';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
+import { bookings, classIn } from './classes.ts';
 import { blocksIn } from './pages.ts';
 
 /** Characters of several bytes show a `restore` that decodes each chunk by itself. */
@@ -15,18 +13,15 @@ const number = (random) => Math.floor(random() * 1_000);
 const workloads = {
   Counter: { command: number, queries: [null] },
   Votes: { command: name, queries: names },
-  Stock: {
-    command: (random) => ({ type: random() < 0.5 ? 'add' : 'take', item: name(random), count: number(random) - 50 }),
-    queries: names,
-  },
+  Accounts: bookings(names),
 };
 
-/** The classes of the manual that have a `restore` method. They may use `@raft/core` and `node:stream/consumers`. */
+/** The classes of the manual that have a `restore` method. */
 const machines = blocksIn('ts').flatMap(({ code, place }) => {
   const source = ts.createSourceFile('block.ts', code, ts.ScriptTarget.Latest, true);
   return source.statements
     .filter((node) => ts.isClassDeclaration(node) && node.members.some(({ name }) => name?.getText() === 'restore'))
-    .map((node) => ({ place, name: node.name.text, text: node.getText().replace(/^export /, '') }));
+    .map((node) => ({ place, name: node.name.text, code }));
 });
 
 it('every state machine of the manual is a class, and so is tested here', () => {
@@ -35,10 +30,14 @@ it('every state machine of the manual is a class, and so is tested here', () => 
   expect(machines.map(({ place }) => place)).toEqual(withRestore.map(({ place }) => place));
 });
 
-describe.each(machines)('$name in $place', ({ name, text }) => {
-  const { default: _, ...scope } = { ...core, ...consumers, crc32 };
-  const { outputText } = ts.transpileModule(text, { compilerOptions: { target: ts.ScriptTarget.ES2023 } });
-  const Machine = new Function(...Object.keys(scope), `${outputText}; return ${name};`)(...Object.values(scope));
+describe.each(machines)('$name in $place', ({ name, code }) => {
+  const Machine = classIn(code, name);
   if (!(name in workloads)) throw new Error(`add a workload for ${name} to ${import.meta.filename}`);
   stateMachineConformance({ create: () => new Machine(), ...workloads[name] }, { describe, it });
+});
+
+it('no digest of the manual reads a whole collection', () => {
+  const digests = blocksIn('ts', 'js').flatMap(({ code }) => code.match(/digest\(\)[^{]*\{[^}]*\}/g) ?? []);
+  expect(digests).not.toEqual([]);
+  expect(digests.filter((digest) => /stringify|\.\.\.|for /.test(digest))).toEqual([]);
 });

@@ -23,7 +23,10 @@ function walkMembers(value: object, emit: (text: string) => void): void {
   emit(']');
 }
 
-/** Members compare this, so it must not change between releases. */
+/**
+ * Members compare this hash, so it must not change between releases. It does not tell `-0` from `0`, a hole from
+ * `undefined`, a `Buffer` from a `Uint8Array`, or one lone surrogate from another.
+ */
 export function digestOf(value: unknown): number {
   let checksum = 0;
   let pending = '';
