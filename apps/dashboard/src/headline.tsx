@@ -1,7 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { writeLatencyOf } from '../../../packages/admin-http/src/cluster/latency.js';
 import { messageOf, Rejection } from './api.js';
 import { useConsole, useSession } from './context.js';
+import { printable } from './escaping.js';
 import { consoleUrl, counted, duration, number, time } from './format.js';
 import { type Finding, loadFindings, namedCases } from './overview/findings.js';
 import { Prose } from './parts.js';
@@ -19,7 +21,7 @@ interface BannerProps {
 function Banner({ title, tone, children }: BannerProps): VNode {
   const { clusterId } = useSession().view;
   useEffect(() => {
-    document.title = `${title} · ${clusterId}`;
+    document.title = printable(`${title} · ${clusterId}`);
   }, [title, clusterId]);
   return (
     <div class={`headline ${tone}`}>
@@ -43,7 +45,10 @@ export function Headline({ isOverview, hasMap, polled }: HeadlineProps): VNode {
   // Without a quorum the node's state is stale, and every schedule would seem overdue.
   const readsJobs = isOverview && hasMap === true && view.hasQuorum && !isStale;
   const jobs = usePoll(async () => (readsJobs ? loadFindings() : undefined), 5_000, String(readsJobs));
-  const isHealthy = cluster?.level === 'healthy';
+  // Slow writes without a known cause leave the level healthy, but are not shown as well.
+  const isSlow = cluster?.level === 'healthy' && Boolean(writeLatencyOf(cluster)?.unexplained);
+  const isHealthy = cluster?.level === 'healthy' && !isSlow;
+  const tone = isSlow ? 'plain' : view.level;
   if (isStale) {
     return (
       <Banner title={`${view.nodeId} does not answer`} tone="critical">
@@ -53,13 +58,13 @@ export function Headline({ isOverview, hasMap, polled }: HeadlineProps): VNode {
   }
   if (!isOverview) {
     return (
-      <Banner title={isHealthy ? clusterIsHealthy : view.headline} tone={`brief ${view.level}`}>
+      <Banner title={isHealthy ? clusterIsHealthy : view.headline} tone={`brief ${tone}`}>
         {cluster && !isHealthy && <a href="#/">Details</a>}
       </Banner>
     );
   }
   const findings = jobs.value ?? [];
-  const banner = isHealthy ? healthyBanner(findings) : { title: view.headline, tone: view.level };
+  const banner = isHealthy ? healthyBanner(findings) : { title: view.headline, tone };
   return (
     <Banner {...banner}>
       <Problems findings={findings} hasMap={hasMap === true} />
@@ -79,7 +84,10 @@ function healthyBanner(findings: readonly Finding[]): BannerProps {
 
 /** The cluster's problems with their next steps, and then those of the jobs. */
 function Problems({ findings, hasMap }: { readonly findings: readonly Finding[]; readonly hasMap: boolean }): VNode {
-  const { problems, leader, voters, availableVoters, quorumSize } = useConsole().view;
+  const { view } = useConsole();
+  const { leader, voters, availableVoters, quorumSize } = view;
+  const slow = writeLatencyOf(view)?.unexplained;
+  const problems = slow ? [...view.problems, slow] : view.problems;
   if (problems.length + findings.length === 0) {
     const spare = availableVoters - quorumSize;
     return (

@@ -49,7 +49,9 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
         'Run `raft health`, then `raft check network`. They name the member and the cause.',
         'For `storage`, give that member a faster disk. For a slow round trip, repair that link.',
         'If a command or query is named, make it faster or split it. If it does not return, restart that member.',
+        'For `host`, the application blocks its own event loop. Find that code with `node --cpu-prof`, and split it or move it to a worker thread.',
         'Otherwise, for `overload`, send fewer calls. For `event-loop` alone, give the process more CPU time.',
+        'If no check names a cause, look for large values, an import, a recent election, or a link with little bandwidth.',
       ],
     },
     'snapshots-fail': {

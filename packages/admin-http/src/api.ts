@@ -1,5 +1,5 @@
 import { jsonTextOf, RaftError } from '@raft/core';
-import { Pacer } from '@raft/core/internal';
+import { maxCommandBytesOf, Pacer } from '@raft/core/internal';
 import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
@@ -9,6 +9,7 @@ import { StateCalls } from './access/state-calls.js';
 import { whileAuthorized } from './access/while-authorized.js';
 import { Collector } from './cluster/collector.js';
 import { dashboardPage, toDashboard } from './dashboard.js';
+import { bodyTooLarge } from './http/body-too-large.js';
 import { rejectForeignPages } from './http/browsers.js';
 import { type Caller, credentialsOf } from './http/caller.js';
 import { timeoutQuery } from './http/durations.js';
@@ -196,7 +197,11 @@ async function callOf(
   return { ...services, ...unchecked, request, caller, params, query: query as never, body: body as never, limits };
 }
 
-async function bodyOf({ body, shorthand }: Route, request: Request, { options, bodies }: Services): Promise<unknown> {
+async function bodyOf(
+  { body, shorthand }: Route,
+  request: Request,
+  { options, bodies, node }: Services,
+): Promise<unknown> {
   if (body === undefined) return {};
   const { maxBodyBytes: maxBytes = defaultBodyBytes } = options;
   const exchange = exchanges.get(request);
@@ -208,6 +213,9 @@ async function bodyOf({ body, shorthand }: Route, request: Request, { options, b
       return parsed;
     });
   const json = await readJson(request, { maxBytes, schedule }).catch((error: unknown) => {
+    if (RaftError.from(error).code === 'RAFT_COMMAND_TOO_LARGE') {
+      throw bodyTooLarge(maxBytes, 'command' in body.shape ? maxCommandBytesOf(node) : undefined);
+    }
     // Nothing is lost to the application's parser if the route has no fields, or the body has the two bytes of `{}`.
     const hasNoFields = Object.keys(body.shape).length === 0;
     const isKnown = hasNoFields || (shorthand === undefined && request.headers.get('content-length') === '2');

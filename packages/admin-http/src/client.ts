@@ -27,6 +27,8 @@ export interface NodeStatus {
   };
   readonly stats: Stats;
   readonly cluster: ClusterInfo;
+  /** The size limit of a command on this node. Absent from a node of 0.12.0 or older. */
+  readonly maxCommandBytes?: number | undefined;
 }
 
 export interface LeaderInfo {

@@ -1,5 +1,6 @@
 export { type AdminApi, adminApi } from './api.js';
 export { type AdminClient, type AdminClientOptions, adminClient, type LeaderInfo, type NodeStatus } from './client.js';
+export { writeLatencyOf } from './cluster/latency.js';
 export type {
   ClusterHistory,
   ClusterProblem,

@@ -2,7 +2,7 @@ import { isNoLeaderError, isNoQuorumError, RaftError } from '@raft/core';
 
 /** The exit codes of all commands. */
 export const ExitCode = Object.freeze({
-  /** Done, and the cluster is healthy. */
+  /** Done. A command that judges health has found no problem of those that it covers. */
   healthy: 0,
   /** The command failed. */
   error: 1,

@@ -19,16 +19,24 @@ export async function* chunksOf(file: string, io: Terminal): AsyncGenerator<Uint
   }
 }
 
-/** Without their line feeds. */
-export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer, void> {
+/** Without their line feeds. `checkLength` gets the number and the bytes of an unfinished line, and throws to end the input. */
+export async function* linesOf(
+  chunks: AsyncIterable<Uint8Array>,
+  checkLength: (line: number, bytes: number) => Promise<void>,
+): AsyncGenerator<Buffer, void> {
   let begun: Uint8Array[] = [];
+  let begunBytes = 0;
+  let line = 1;
   for await (const chunk of chunks) {
     let start = 0;
     for (let end = chunk.indexOf(10); end >= 0; end = chunk.indexOf(10, start)) {
       yield Buffer.concat([...begun, chunk.subarray(start, end)]);
-      [begun, start] = [[], end + 1];
+      [begun, begunBytes, start] = [[], 0, end + 1];
+      line++;
     }
     begun.push(chunk.subarray(start));
+    begunBytes += chunk.length - start;
+    await checkLength(line, begunBytes);
   }
   const last = Buffer.concat(begun);
   if (last.length > 0) yield last;

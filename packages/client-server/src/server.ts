@@ -8,6 +8,8 @@ import { statusOf } from './status.js';
 export interface ClientServerOptions {
   /** The largest frame that the carriers accept. Clients are told, and keep below it. Default 2 MiB. */
   readonly maxFrameBytes?: number | undefined;
+  /** @internal The setting that raises `maxFrameBytes`, for the errors of clients. */
+  readonly frameSetting?: string | undefined;
   /** Default 4,096. */
   readonly maxClientConnections?: number | undefined;
   /** The most watches on all connections together. Default: one per 32 KiB of heap, at most 100,000. */
@@ -69,7 +71,7 @@ export class ClientServer {
       frames: new Pacer(),
       commands: new Pacer(),
       metrics: options.metrics,
-      status: () => statusOf(node, maxFrameBytes),
+      status: () => statusOf(node, maxFrameBytes, options.frameSetting ?? 'maxFrameBytes'),
       describe: (error) => this.#describe(error),
     };
   }

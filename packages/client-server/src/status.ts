@@ -1,3 +1,4 @@
+import { maxCommandBytesOf } from '@raft/core/internal';
 import type { NodeStatus } from '@raft/wire/client';
 import type { AnyNode } from './contracts.js';
 
@@ -5,6 +6,7 @@ import type { AnyNode } from './contracts.js';
 export function statusOf(
   node: AnyNode & Pick<NonNullable<NodeStatus['service']>, 'tracing'>,
   maxFrameBytes: number,
+  frameSetting: string,
 ): NodeStatus {
   const { leader, term, hasQuorum, lastApplied, nodes, restoredIndex, quorumSize } = node.clusterInfo();
   return {
@@ -17,6 +19,8 @@ export function statusOf(
     members: nodes.length,
     urls: nodes.flatMap(({ adminUrl }) => adminUrl || []),
     maxFrameBytes,
+    frameSetting,
+    maxCommandBytes: maxCommandBytesOf(node),
     keepsOrder: true,
     service: { role: node.role, quorumSize, leaderNode: nodes.find(({ id }) => id === leader), tracing: node.tracing },
     ...(restoredIndex !== undefined && { restoredIndex }),

@@ -32,15 +32,15 @@ export class Reads {
     this.#shedder.joined(call);
   }
 
-  send(link: Link, { maxFrameBytes }: NodeStatus): void {
+  send(link: Link, status: NodeStatus): void {
     const now = realNow();
     this.#shedder.shed(now);
     let id = 0;
     for (let call = this.#queue.first; call !== undefined; call = this.#queue.first) {
       if (this.#inFlight.size >= clientWindows.reads) break;
       this.#queue.dropFirst();
-      if (call.bytes + frameOverhead > maxFrameBytes) {
-        this.#channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
+      if (call.bytes + frameOverhead > status.maxFrameBytes) {
+        this.#channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, status));
         continue;
       }
       id = this.#channel.nextId();

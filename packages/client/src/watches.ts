@@ -1,7 +1,7 @@
 import type { RaftError, WatchOptions } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
-import { tooLarge } from './errors.js';
+import { type SizeLimits, tooLarge } from './errors.js';
 import type { KeepAlive } from './keep-alive.js';
 import { frameOverhead, type Link } from './link.js';
 import { SignalGroups } from './signals.js';
@@ -67,7 +67,7 @@ export class Watches implements WatchOwner {
   }
 
   /** Must precede the commands that are sent with it, so that a new watch starts before them. */
-  send(link: Link, { maxFrameBytes }: NodeStatus): void {
+  send(link: Link, status: NodeStatus): void {
     if (this.#unasked.length > 0) {
       const id = this.#channel.nextId();
       this.#asked.set(id, this.#unasked);
@@ -82,12 +82,7 @@ export class Watches implements WatchOwner {
       watch.credit += credit;
       if (watch.id !== 0) link.write(`["credit",${watch.id},${credit}]`);
       else {
-        this.#open(
-          watch,
-          `${watch.query},${JSON.stringify({ from, progressIntervalMs, credit })}`,
-          link,
-          maxFrameBytes,
-        );
+        this.#open(watch, `${watch.query},${JSON.stringify({ from, progressIntervalMs, credit })}`, link, status);
       }
     }
     this.#due.clear();
@@ -122,9 +117,9 @@ export class Watches implements WatchOwner {
     this.failAll(reason);
   }
 
-  #open(watch: Watch, text: string, link: Link, maxFrameBytes: number): void {
+  #open(watch: Watch, text: string, link: Link, limits: SizeLimits): void {
     const bytes = Buffer.byteLength(text) + 32;
-    if (bytes + frameOverhead > maxFrameBytes) return watch.fail(tooLarge(bytes + frameOverhead, maxFrameBytes));
+    if (bytes + frameOverhead > limits.maxFrameBytes) return watch.fail(tooLarge(bytes + frameOverhead, limits));
     watch.id = this.#channel.nextId();
     this.#byId.set(watch.id, watch);
     link.write(`["watch",${watch.id},${text}]`, bytes);

@@ -1,7 +1,7 @@
 import type { RaftError, Timer } from '@raft/core';
 import { clientWindows, type NodeStatus, realNow, setTimer, stopwatch } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
-import { tooLarge } from './errors.js';
+import { commandTooLarge, type SizeLimits } from './errors.js';
 import { frameOverhead, type Link } from './link.js';
 import { LoadShedder } from './load-shedder.js';
 import { CallQueue } from './queue.js';
@@ -55,7 +55,8 @@ export class Writes {
     this.#shedder.joined(call);
   }
 
-  send(link: Link, { leader, term, maxFrameBytes, keepsOrder = link.isLeader }: NodeStatus): void {
+  send(link: Link, status: NodeStatus): void {
+    const { leader, term, keepsOrder = link.isLeader } = status;
     if (leader === null || this.#pause !== undefined) return;
     // A follower of an older release could lose one batch and forward the next, so it gets one at a time.
     if (this.isBusy && (!keepsOrder || this.#expired.length > 0)) return;
@@ -65,7 +66,7 @@ export class Writes {
     let lastId = 0;
     let previous: WriteCall | null = null;
     const isBinary = link.takesBytes;
-    const next = (): WriteCall | null => this.#nextCall(maxFrameBytes, isBinary);
+    const next = (): WriteCall | null => this.#nextCall(status, isBinary);
     for (let call = next(); call !== null; call = next()) {
       const fits = link.fits(call.bytesIn(isBinary));
       if (!fits && previous !== null && !keepsOrder) break;
@@ -121,12 +122,12 @@ export class Writes {
   }
 
   /** The first command of the queue, with its session; null if none may be sent now. */
-  #nextCall(maxFrameBytes: number, isBinary: boolean): WriteCall | null {
+  #nextCall(limits: SizeLimits, isBinary: boolean): WriteCall | null {
     if (this.#inFlight.size >= clientWindows.applies || this.#bytesInFlight >= maxBytesInFlight) return null;
     for (let call = this.#queue.first; call !== undefined; call = this.#queue.first) {
       const bytes = call.bytesIn(isBinary) + frameOverhead;
-      if (bytes <= maxFrameBytes) return this.#sessionOf(call) === null ? null : call;
-      this.#channel.pending.reject(call, tooLarge(bytes, maxFrameBytes));
+      if (bytes <= limits.maxFrameBytes) return this.#sessionOf(call) === null ? null : call;
+      this.#channel.pending.reject(call, commandTooLarge(bytes, limits));
     }
     return null;
   }

@@ -35,7 +35,7 @@ async function bytesOf({ body, bodyUsed, headers }: Body, maxBytes: number): Pro
     if (length === 0 && declared > 0) throw alreadyRead();
     if (length <= maxBytes) return Buffer.concat(chunks);
   }
-  const message = `the body has more than ${maxBytes} bytes; send a smaller body`;
+  const message = `the body has more than ${maxBytes} bytes; send a smaller body, or raise 'maxBytes' of readJson on the server`;
   throw new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { maxBodyBytes: maxBytes } });
 }
 

@@ -86,7 +86,9 @@ function Input({ field, onValue }: { readonly field: Field; onValue(value: strin
       {choices ? (
         <select id={`field-${name}`} onInput={onInput}>
           {choices.map((choice) => (
-            <option key={choice}>{choice}</option>
+            <option key={choice} value={choice}>
+              {choice}
+            </option>
           ))}
         </select>
       ) : (

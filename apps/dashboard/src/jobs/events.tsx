@@ -19,17 +19,25 @@ function detailOf(event: QueueEvent): string {
 export function Events({ queue }: { readonly queue: QueueRef }): VNode {
   const prefix = prefixOf(queue);
   const { changes: events, isLive } = useWatch(prefix, (batch) =>
-    queueEventsIn(batch as KvEvent<unknown>[], prefix, resultText),
+    // A change of the map has no time, and reaches the page within about a second.
+    queueEventsIn(batch as KvEvent<unknown>[], prefix, resultText).map((event) => ({ ...event, seenAt: Date.now() })),
   );
   return (
     <Card title="Latest events" note={isLive ? 'live' : 'interrupted'}>
-      <Table label="Table of events" head={['Job', 'Event', 'Details']} empty="None since this page was opened.">
+      <Table
+        label="Table of events"
+        head={['Job', 'Event', 'Time', 'Details']}
+        empty="None since this page was opened."
+      >
         {events.map((event) => (
           <tr key={`${event.revision} ${event.type} ${event.id}`}>
             <th scope="row" class="wrap">
               {event.id}
             </th>
             <td>{event.type}</td>
+            <td>
+              <time>{time(event.seenAt)}</time>
+            </td>
             <td class="wrap">{detailOf(event).slice(0, 120)}</td>
           </tr>
         ))}

@@ -1,7 +1,7 @@
 import type { MemberView } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { Badge } from '../parts.js';
-import { findingOn } from './measures.js';
+import { excessOf, findingOn } from './measures.js';
 
 interface FigureProps {
   readonly member: MemberView;
@@ -9,13 +9,14 @@ interface FigureProps {
   readonly value: string | undefined;
 }
 
-/** A member's figure, which is marked while the health check that judges it fails. */
+/** A member's figure, which is marked while it is high, or the health check that judges it fails. */
 export function Figure({ member, name, value }: FigureProps): VNode {
   const finding = findingOn(member, name);
-  if (finding === undefined) return <>{value}</>;
+  const reason = finding?.message ?? excessOf(member, name);
+  if (reason === undefined) return <>{value}</>;
   return (
-    <span title={finding.message}>
-      <Badge tone={finding.level === 'unhealthy' ? 'bad' : 'warn'}>{value}</Badge>
+    <span title={reason}>
+      <Badge tone={finding?.level === 'unhealthy' ? 'bad' : 'warn'}>{value}</Badge>
     </span>
   );
 }

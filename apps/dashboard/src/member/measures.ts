@@ -1,4 +1,5 @@
 import type { MemberView } from '@raft/admin-http';
+import { slowWriteMs } from '../../../../packages/admin-http/src/cluster/latency.js';
 import { bytes, counted, duration, number, unknown } from '../format.js';
 
 type Check = MemberView['checks'][number];
@@ -32,6 +33,41 @@ export function findingOn(member: MemberView, figure: string): Check | undefined
   return ownFindingsOf(member).find(({ name }) => name === checkOfFigure[figure]);
 }
 
+/** The limit of the alert `RaftSlowSync`. */
+const slowSyncMs = 100;
+/** For a report of a release that does not state its own. */
+const defaultHeartbeatMs = 150;
+
+const heartbeatMsOf = ({ report }: MemberView): number => report?.heartbeatIntervalMs ?? defaultHeartbeatMs;
+
+/** Says that a current figure is high. A check may still pass, because it waits for the cause to last. */
+export function excessOf(member: MemberView, figure: string): string | undefined {
+  if (member.state !== 'up' || member.report === null) return undefined;
+  const { stats } = member.report;
+  const limits: Readonly<Record<string, readonly [ms: number, limitMs: number]>> = {
+    'Sync p99': [stats.storageSyncP99Ms, slowSyncMs],
+    'Loop p99': [stats.loopDelayP99Ms, heartbeatMsOf(member)],
+    'Mean write': [stats.avgApplyLatencyMs, slowWriteMs],
+  };
+  const [ms = 0, limitMs = Number.POSITIVE_INFINITY] = limits[figure] ?? [];
+  return ms >= limitMs ? `less than ${duration(limitMs)} is good` : undefined;
+}
+
+/** The round trip between two members, if it exceeds their heartbeat interval and their event loops do not explain that. */
+export function slowRoundTripOf(a: MemberView, b: MemberView): number | undefined {
+  const current = ({ state, report }: MemberView) => (state === 'up' ? report : null);
+  const measured = (from: MemberView, to: MemberView) =>
+    current(from)?.links.find(({ id }) => id === to.id)?.roundTripMs ?? [];
+  const trips = [measured(a, b), measured(b, a)].flat();
+  if (trips.length === 0) return undefined;
+  // A pause of either member only lengthens a round trip, so the shorter one is nearer to that of the link.
+  const ms = Math.min(...trips);
+  const blocked = [a, b].filter((member) => excessOf(member, 'Loop p99') !== undefined);
+  // A message can wait for an event loop twice: to be read, and to be sent.
+  const waitedMs = blocked.reduce((sum, member) => sum + 2 * member.report!.stats.loopDelayP99Ms, 0);
+  return ms - waitedMs > Math.max(heartbeatMsOf(a), heartbeatMsOf(b)) ? ms : undefined;
+}
+
 export function lagOf(member: MemberView): string {
   const missing = missingOf(member);
   const unapplied = unappliedOf(member);
@@ -57,7 +93,9 @@ export function versionsOf({ version, applicationVersion }: MemberView): string 
 
 /** What a member says about itself, by the column that shows it. */
 export function reportedBy({ report }: MemberView): Readonly<Record<string, string>> {
-  if (report === null) return { Snapshot: unknown, 'Disk free': unknown, 'Sync p99': unknown, 'Loop p99': unknown };
+  if (report === null) {
+    return { Snapshot: unknown, 'Disk free': unknown, 'Mean write': unknown, 'Sync p99': unknown, 'Loop p99': unknown };
+  }
   const { stats, disk, at } = report;
   const { snapshotIndex, lastSnapshotAt, stateBytes = 0, quotaBytes } = stats;
   return {
@@ -71,6 +109,7 @@ export function reportedBy({ report }: MemberView): Readonly<Record<string, stri
       ? `${bytes(disk.freeBytes)}, ${Math.floor((100 * disk.freeBytes) / disk.totalBytes)} %`
       : unknown,
     ...(quotaBytes !== undefined && { 'State size': `${bytes(stateBytes)} of ${bytes(quotaBytes)}` }),
+    'Mean write': duration(stats.avgApplyLatencyMs || null),
     'Sync p99': duration(stats.storageSyncP99Ms || null),
     'Loop p99': duration(stats.loopDelayP99Ms || null),
   };

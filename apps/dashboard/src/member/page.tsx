@@ -7,7 +7,7 @@ import { bytes, consoleUrl, duration, memberLink, number, unknown } from '../for
 import { Badge, Card, Figures, Prose, Table, toneOf } from '../parts.js';
 import { Figure } from './figure.js';
 import { LogTail } from './log-tail.js';
-import { contactOf, lagOf, reportedBy, versionsOf } from './measures.js';
+import { contactOf, lagOf, reportedBy, slowRoundTripOf, versionsOf } from './measures.js';
 
 type Report = NonNullable<MemberView['report']>;
 
@@ -61,7 +61,7 @@ export function MemberPage({ id }: { readonly id: string }): VNode {
         <div class="split">
           <Checks member={member} />
           <div class="page">
-            <Connections report={report} />
+            <Connections member={member} report={report} />
             <Configurations report={report} />
             <LogTail id={id} stats={report.stats} />
           </div>
@@ -109,7 +109,7 @@ function Checks({ member }: { readonly member: MemberView }): VNode {
   );
 }
 
-function Connections({ report }: { readonly report: Report }): VNode {
+function Connections({ member, report }: { readonly member: MemberView; readonly report: Report }): VNode {
   const { members } = useConsole().view;
   return (
     <Card title="Connections">
@@ -119,15 +119,17 @@ function Connections({ report }: { readonly report: Report }): VNode {
         empty="There are no other members."
       >
         {report.links.map(({ id, lost, roundTripMs, reconnects, queuedBytes }) => {
-          const isSilent = members.some((one) => one.id === id && one.state === 'unreachable');
+          const other = members.find((one) => one.id === id);
+          const isSilent = other?.state === 'unreachable';
+          const isSlow = other !== undefined && slowRoundTripOf(member, other) !== undefined;
           return (
             <tr key={id}>
               <th scope="row">
                 <a href={memberLink(id)}>{id}</a>
               </th>
               <td class="wrap">
-                <Badge tone={lost || isSilent ? 'bad' : 'good'}>
-                  {lost ? 'broken' : isSilent ? 'silent' : 'connected'}
+                <Badge tone={lost || isSilent ? 'bad' : isSlow ? 'warn' : 'good'}>
+                  {lost ? 'broken' : isSilent ? 'silent' : isSlow ? 'slow' : 'connected'}
                 </Badge>
                 {lost && (
                   <small>

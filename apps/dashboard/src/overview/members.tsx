@@ -7,7 +7,7 @@ import { contactOf, lagOf, ownFindingsOf, reportedBy, versionsOf } from '../memb
 import { Badge, Table, toneOf } from '../parts.js';
 
 const known = ['Member', 'State', 'Role', 'Suffrage', 'Lag', 'Last contact', 'Versions'];
-const reported = ['Snapshot', 'Disk free', 'Sync p99', 'Loop p99'];
+const reported = ['Snapshot', 'Disk free', 'Mean write', 'Sync p99', 'Loop p99'];
 
 export function Members(): VNode {
   return (

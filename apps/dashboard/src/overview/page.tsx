@@ -1,12 +1,13 @@
-import type { ClusterHistory } from '@raft/admin-http';
+import type { ClusterHistory, ClusterView } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { slowWriteMs, writeLatencyOf } from '../../../../packages/admin-http/src/cluster/latency.js';
 import { ActionBar } from '../actions/bar.js';
 import { clusterActions } from '../actions/catalog.js';
 import { get } from '../api.js';
 import { useConsole } from '../context.js';
-import { number, time, unknown } from '../format.js';
-import { Card, Figures, Prose } from '../parts.js';
+import { duration, number, time, unknown } from '../format.js';
+import { Badge, Card, Figures, Prose } from '../parts.js';
 import { ifEmpty, usePoll } from '../use-poll.js';
 import { Charts } from './charts.js';
 import { Machines } from './machines.js';
@@ -29,6 +30,7 @@ export function Overview(): VNode {
     'May still fail': hasQuorum ? Math.max(0, availableVoters - quorumSize) : unknown,
     Term: term,
     'Commit index': number(Math.max(0, ...commits)),
+    'Mean write': <MeanWrite view={view} />,
   };
   return (
     <>
@@ -53,6 +55,15 @@ export function Overview(): VNode {
         {history && <Charts history={history} />}
       </Card>
     </>
+  );
+}
+
+function MeanWrite({ view }: { readonly view: ClusterView }): VNode {
+  const latency = writeLatencyOf(view);
+  if (latency === null) return <span title="no recent writes">{unknown}</span>;
+  const value = duration(latency.meanMs);
+  return (
+    <span title={latency.message}>{latency.meanMs < slowWriteMs ? value : <Badge tone="warn">{value}</Badge>}</span>
   );
 }
 

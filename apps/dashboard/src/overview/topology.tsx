@@ -1,17 +1,20 @@
 import type { MemberView } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useConsole } from '../context.js';
+import { duration } from '../format.js';
+import { slowRoundTripOf } from '../member/measures.js';
 import { toneOf } from '../parts.js';
 
 const box = { width: 104, height: 42 };
 
-function linkBetween(a: MemberView, b: MemberView): 'connected' | 'broken' | 'unknown' {
+function linkBetween(a: MemberView, b: MemberView): 'connected' | 'slow' | 'broken' | 'unknown' {
   const from = ({ state, report }: MemberView, to: MemberView) =>
     state === 'up' ? (report?.links.filter(({ id }) => id === to.id) ?? []) : [];
   const reported = [...from(a, b), ...from(b, a)];
   if (reported.length === 0) return 'unknown';
   const isBroken = reported.some(({ lost }) => lost !== null) || [a, b].some(({ state }) => state === 'unreachable');
-  return isBroken ? 'broken' : 'connected';
+  if (isBroken) return 'broken';
+  return slowRoundTripOf(a, b) === undefined ? 'connected' : 'slow';
 }
 
 /** The members on a ring, with a line for each pair. */
@@ -50,6 +53,13 @@ export function Topology(): VNode {
             y2={b.y}
           />
         ))}
+        {links
+          .filter(({ state }) => state === 'slow')
+          .map(({ a, b, ids }) => (
+            <text key={ids.join()} class="trip" x={(a.x + b.x) / 2} y={(a.y + b.y) / 2 + 4}>
+              {duration(slowRoundTripOf(a.member, b.member))}
+            </text>
+          ))}
         {placed.map(({ member, x, y }) => (
           <g
             key={member.id}
@@ -66,7 +76,8 @@ export function Topology(): VNode {
         ))}
       </svg>
       <figcaption>
-        <span class="connected">connected</span> <span class="broken">broken</span> <span class="unknown">unknown</span>
+        <span class="connected">connected</span> <span class="slow">slow</span> <span class="broken">broken</span>{' '}
+        <span class="unknown">unknown</span>
       </figcaption>
     </figure>
   );

@@ -35,6 +35,7 @@ export class ClientGateway {
     const reword = (error: RaftError): Error => reworded(error, options);
     this.#clients = new ClientServer(node, {
       maxFrameBytes,
+      frameSetting: 'admin_api.max_body_size',
       maxClientConnections,
       maxClientWatches,
       budget,

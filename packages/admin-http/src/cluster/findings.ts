@@ -14,6 +14,7 @@ export const runbookOfCheck: Readonly<Record<string, string>> = {
   'replication-lag': memberDown,
   transport: 'addresses',
   certificates: 'a-certificate-expires',
+  host: writesAreSlow,
   'config-reload': 'a-change-is-rejected',
 };
 

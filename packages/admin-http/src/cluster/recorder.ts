@@ -24,6 +24,9 @@ const recordedTypes = [
   'storage.failed',
   'loop.stalled',
   'config.reloaded',
+  'health.degraded',
+  'health.unhealthy',
+  'health.healthy',
 ] as const;
 
 /** After these, a follower may have missed entries. */

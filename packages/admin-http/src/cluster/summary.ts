@@ -1,4 +1,5 @@
 import { findings, memberDown, runbookOfCheck } from './findings.js';
+import { writeLatencyOf } from './latency.js';
 import type { ClusterProblem, ClusterView, MemberView } from './types.js';
 import { duration, listed } from './words.js';
 
@@ -30,7 +31,10 @@ export function summaryOf(facts: Facts, why: string): Summary {
   if (problems.some(({ runbook }) => runbook === runbookOfCheck.quota)) {
     return { level: 'degraded', headline: 'The map is nearly full: writes that do not fit are rejected', problems };
   }
-  if (problems.length === 0) return { level: 'healthy', headline: 'All is well', problems };
+  if (problems.length === 0) {
+    const slow = writeLatencyOf({ ...facts, problems })?.unexplained;
+    return { level: 'healthy', headline: slow?.headline ?? 'All is well', problems };
+  }
   const spare = availableVoters - quorumSize;
   const tolerance = spare > 0 ? `only ${spare} more may fail` : 'if one more voter fails, nothing can be written';
   return {

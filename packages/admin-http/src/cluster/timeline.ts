@@ -14,6 +14,7 @@ interface Fact extends Omit<TimelineEntry, 'text'> {
 }
 
 type Elected = Extract<RecordedEvent, { readonly type: 'leader.elected' }>;
+type HealthChanged = Extract<RecordedEvent, { readonly type: `health.${'degraded' | 'unhealthy' | 'healthy'}` }>;
 
 /** The events of all members as sentences, newest first. */
 export function timelineOf(recordings: readonly Pick<Recording, 'events'>[]): readonly TimelineEntry[] {
@@ -83,6 +84,10 @@ function factOf(event: RecordedEvent, before: readonly RecordedEvent[], all: rea
       return fact('problem', `had a storage failure: ${event.data.error}`);
     case 'loop.stalled':
       return fact('problem', `was paused or blocked for ${duration(event.data.blockedMs)}`);
+    case 'health.degraded':
+    case 'health.unhealthy':
+    case 'health.healthy':
+      return isNews(event, before) ? fact(...healthChange(event)) : null;
     case 'config.reloaded':
       return event.data.changed.length === 0 ? null : fact('info', `changed ${listed(event.data.changed)}`);
     default:
@@ -101,6 +106,29 @@ const changes = {
 function thisBoot(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const start = events.findLastIndex(({ type }) => type === 'node.started');
   return events.slice(start + 1);
+}
+
+/** These checks fail at every start, until the member has found the others. */
+const checksOfStart = ['raft-node', 'quorum', 'transport'];
+
+function isPartOfStart(event: RecordedEvent, before: readonly RecordedEvent[]): boolean {
+  if (event.type !== 'health.degraded' || !event.data.failed.every((name) => checksOfStart.includes(name)))
+    return false;
+  return !thisBoot(before).some(({ type }) => type.startsWith('health.'));
+}
+
+/** A start is an event of its own, so its short time of bad health is left out. */
+function isNews(event: HealthChanged, before: readonly RecordedEvent[]): boolean {
+  if (event.type !== 'health.healthy') return !isPartOfStart(event, before);
+  const last = before.findLastIndex(({ type }) => type.startsWith('health.'));
+  return last < 0 || !isPartOfStart(before[last]!, before.slice(0, last));
+}
+
+function healthChange(event: HealthChanged): [kind: Fact['kind'], predicate: string] {
+  if (event.type === 'health.healthy') return ['info', 'became healthy'];
+  const { failed } = event.data;
+  const checks = failed.length === 0 ? '' : ` (${failed.join(', ')})`;
+  return ['problem', `became ${event.type === 'health.degraded' ? 'degraded' : 'unhealthy'}${checks}`];
 }
 
 /** Told by the winner, so that the time without a leader is measured on one clock. */

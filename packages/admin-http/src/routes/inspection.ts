@@ -1,4 +1,5 @@
 import { type LogEntry, RaftError } from '@raft/core';
+import { maxCommandBytesOf } from '@raft/core/internal';
 import { leaderUrlOf } from '@raft/middleware';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
@@ -35,6 +36,7 @@ export const inspectionRoutes: readonly Route[] = [
         node: { nodeId, clusterId, state, role, term, leader, isLeader },
         stats: isUser ? withoutSize : stats,
         cluster: { ...cluster, ...(warnings && { warnings }) },
+        maxCommandBytes: maxCommandBytesOf(node),
       };
     },
   }),

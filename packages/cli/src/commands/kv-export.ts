@@ -8,6 +8,7 @@ import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
 import { type Export, firstLine, lastLine, type Pair, pairLine } from '../values/export-file.js';
 import { isExpiringQueueKey, unitsOf, withOwnTimes } from '../values/imported-jobs.js';
+import { checkSizes, isEtcdKey, quotedKey } from '../values/imported-sizes.js';
 import { continueSequence, highestSequenceIn, sequenceToExport } from '../values/sequence-numbers.js';
 
 /** A transaction holds this many keys, or about this many characters, unless one key is larger. */
@@ -35,9 +36,6 @@ async function exportKeys(use: MapUse, prefix: string, at?: number): Promise<und
   io.noteLine(`exported ${keys(exported)} as of revision ${revision}${left}`);
 }
 
-/** Only etcd's protocol can write such a key. */
-const isEtcdKey = (key: string): boolean => /\p{Surrogate}/u.test(key) || Buffer.byteLength(key) > 4_096;
-
 /** Each unit has at most a few keys. */
 function* batchesOf(units: readonly Pair[][]): Generator<readonly Pair[][], void> {
   let batch = [] as Pair[][];
@@ -63,7 +61,8 @@ async function write({ kv, node, call }: MapUse, batch: readonly Pair[]): Promis
     { op: 'put', key: byteKey(kv.prefix + key), text, lease: '', previous: false },
     call,
   );
-  if ('failure' in result) throw new RaftError('RAFT_COMMAND_REJECTED', `cannot write '${key}': ${result.failure}`);
+  if ('failure' in result)
+    throw new RaftError('RAFT_COMMAND_REJECTED', `cannot write ${quotedKey(key)}: ${result.failure}`);
   return result;
 }
 
@@ -79,6 +78,7 @@ export async function importPairs(use: MapUse, exported: Export, source: string)
   const pairs = exported.pairs.filter(({ key }) => !isExpiringQueueKey(key));
   const { kv, call, invocation } = use;
   const what = `copy ${keys(pairs.length)} from ${source}`;
+  await checkSizes(use, pairs);
   if (await use.isDryWrite(what)) return;
   const existing = pairs.length === 0 ? 0 : await kv.count(commonPrefix(pairs), call);
   const overwrite = `${what} into a map that has ${keys(existing)} there, and replace those of the same name`;
@@ -97,7 +97,7 @@ export async function importPairs(use: MapUse, exported: Export, source: string)
     }
   } catch (error) {
     invocation.io.progress('');
-    const place = `${copied} of ${keys(pairs.length)} were copied, up to the one before '${units.flat()[copied]?.key}'`;
+    const place = `${copied} of ${keys(pairs.length)} were copied, up to the one before ${quotedKey(units.flat()[copied]?.key ?? '')}`;
     invocation.io.noteLine(`${place}; the import can be repeated`);
     throw error;
   }

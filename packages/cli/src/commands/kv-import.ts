@@ -1,21 +1,27 @@
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
+import { maxKeyBytes } from '@raft/kv';
 import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
 import { writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';
 import type { IKeyValue } from 'etcd3';
 import { EtcdSource, type SourceFlags } from '../etcd-source.js';
 import { chunksOf, linesOf, nameOfInput } from '../input.js';
+import { Invocation } from '../invocation.js';
 import { keys, type MapUse, withMap } from '../map.js';
 import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
 import { readExport } from '../values/export-file.js';
+import { quotedKey, warnOfLongKeys } from '../values/imported-sizes.js';
+import { jsonSlack, SizeLimit } from '../values/size-limit.js';
 import { batchKeys, batchLength, importPairs } from './kv-export.js';
 
 class Copy {
   copied = 0;
   /** Keys whose lease ended in etcd during the copy. */
   expired = 0;
+  /** How many keys are too long for the map's own clients, and the first of them. */
+  readonly long = { count: 0, first: '' };
   /** Whether each lease was still alive in etcd. */
   readonly leases = new Map<string, boolean>();
   readonly #batch: EtcdPut[] = [];
@@ -34,6 +40,7 @@ class Copy {
       this.expired++;
       return;
     }
+    if (key.length > maxKeyBytes && this.long.count++ === 0) this.long.first = key.toString();
     const text = textOfBytes(value);
     const length = key.length + text.length;
     if (this.#batch.length === batchKeys || this.#length + length > batchLength) await this.flush();
@@ -56,7 +63,7 @@ class Copy {
     const { node, call } = this.#use;
     const result = await writeEtcd(node, { op: 'txn', compare: [], success, failure: [] }, call).catch((error) => {
       if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_TOO_LARGE') throw error;
-      const message = `the key '${success[0]?.key}' does not fit into a command. Raise raft.max_command_bytes on every member, and import again`;
+      const message = `the key ${quotedKey(success[0]!.key)} does not fit into a command: ${error.message}. Then import again`;
       throw new RaftError(error.code, message, { cause: error });
     });
     if (!isFailed(result)) this.copied += success.length;
@@ -111,7 +118,8 @@ async function importKeys(use: MapUse, source: EtcdSource, flags: SourceFlags): 
     invocation.io.noteLine(`${copy.copied} of ${keys(count)} were copied; the import can be repeated`);
     throw error;
   }
-  const { copied, expired } = copy;
+  const { copied, expired, long } = copy;
+  if (long.count > 0) warnOfLongKeys(invocation.io, long.count, long.first);
   const leases = [...copy.leases.values()].filter(Boolean).length;
   const skipped = expired === 0 ? '' : `; skipped ${keys(expired)} whose lease had ended`;
   const text = `copied ${keys(copied)} as of etcd's revision ${revision}${skipped}`;
@@ -134,7 +142,11 @@ export function addImportCommand(kv: Command, { io, act }: Shell): void {
           throw invalidArgument('give either a file, or --from-etcd and its options');
         }
         if (file !== undefined) {
-          const { pairs: all, sequence } = await readExport(linesOf(chunksOf(file, io)), nameOfInput(file));
+          const limit = new SizeLimit(Invocation.of(command, io));
+          const lines = linesOf(chunksOf(file, io), (line, bytes) =>
+            limit.check(`line ${line} of ${nameOfInput(file)}`, bytes, 2 * jsonSlack),
+          );
+          const { pairs: all, sequence } = await readExport(lines, nameOfInput(file));
           const pairs = all.filter(({ key }) => key.startsWith(prefix));
           return withMap(command, io, (use) => importPairs(use, { pairs, sequence }, nameOfInput(file)));
         }

@@ -4,6 +4,7 @@ import type { KvDeleted, KvEntry, KvWritten } from '@raft/kv';
 import type { WireEntry, WireValue } from '@raft/kv/etcd';
 import { type Command, Option } from 'commander';
 import { numberFromZero, wholeMilliseconds, wholeNumber } from '../arguments.js';
+import { Invocation } from '../invocation.js';
 import { checkLease, keys, type MapUse, untilInterrupted, type Value, withMap } from '../map.js';
 import { barOf } from '../output/progress.js';
 import { printable, printableLines } from '../output/terminal.js';
@@ -210,7 +211,7 @@ export function addKvCommands(program: Command, { io, act }: Shell): void {
     .description('set a key')
     .action(
       act(async (key: string, text: string | undefined, flags: PutFlags, command: Command) => {
-        const value = await givenValue(text, flags, io);
+        const value = await givenValue(text, flags, Invocation.of(command, io));
         return withMap(command, io, (use) => put(use, key, value, flags));
       }),
     );

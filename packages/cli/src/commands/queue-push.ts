@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { numberFromZero, wholeMilliseconds, wholeNumber } from '../arguments.js';
 import { date } from '../output/times.js';
 import { givenValue } from '../values/given.js';
+import { jsonSlack } from '../values/size-limit.js';
 import { type AddSubcommand, clipped, printed, type QueueUse, wrong } from './queue-use.js';
 
 interface JobFlags extends JobOptions {
@@ -34,7 +35,7 @@ async function givenJob(
 ): Promise<[value: unknown, options: JobOptions]> {
   const { file, string = false, delay, runTimeout, ...rest } = flags;
   const how = { ...(file !== undefined && { file }), string, json: false, bytes: false };
-  const { value, encoding } = await givenValue(text, how, invocation.io);
+  const { value, encoding } = await givenValue(text, how, invocation, jsonSlack);
   const options = { ...rest, ...(delay && { delayMs: delay }), runTimeoutMs: runTimeout };
   if (encoding === undefined) return [value, options];
   return [encoding === 'json' ? JSON.parse(String(value)) : Buffer.from(String(value), 'base64'), options];

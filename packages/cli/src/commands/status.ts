@@ -1,4 +1,4 @@
-import type { ClusterProblem } from '@raft/admin-http';
+import { type ClusterProblem, type ClusterView, writeLatencyOf } from '@raft/admin-http';
 import { forOperators } from '@raft/config';
 import type { MachineInfo } from '@raft/core';
 import type { Command } from 'commander';
@@ -39,6 +39,17 @@ const memberView = {
 /** Whether the cluster rejects writes, its map is so full that it may, or its members give different answers. */
 function affectsRequests({ level, problems }: Pick<Survey, 'level' | 'problems'>): boolean {
   return level === 'critical' || problems.some(affectsData);
+}
+
+/** Whether the leader's disk or event loop has a finding. Every write waits for both, whichever member it is sent to. */
+function hasSlowLeader({ members, leader }: ClusterView): boolean {
+  const { checks = [], report } = members.find(({ id }) => id === leader) ?? {};
+  return checks.some(({ name, level, isCustom }) => {
+    if (level === 'healthy' || isCustom) return false;
+    // Without synced writes, `storage` is always degraded, and says nothing about the disk.
+    if (name === 'storage') return level === 'unhealthy' || report?.stats.syncWrites !== false;
+    return name === 'event-loop';
+  });
 }
 
 function codeOf(cluster: Survey): ExitCode {
@@ -128,6 +139,16 @@ function notesOf({ problems, membershipProblems, rows }: Survey): readonly strin
   return [...problems.filter((problem) => !membershipProblems.includes(problem)).map(lineOf), ...warnings];
 }
 
+/** The headline, the problems and the latency of writes. */
+function healthNotesOf(view: ClusterView): readonly string[] {
+  const latency = writeLatencyOf(view);
+  const slow = latency?.unexplained;
+  // A node of 0.12.0 or older calls slow writes well.
+  const headline = slow && view.level === 'healthy' ? slow.headline : view.headline;
+  const measured = slow ? lineOf(slow) : (latency?.message ?? 'no recent writes, so their latency is unknown');
+  return [`cluster ${view.clusterId}: ${headline}`, ...view.problems.map(lineOf), measured];
+}
+
 /** Commands that show the view of the whole cluster. */
 export function addStatusCommands(program: Command, { io, act }: Shell): void {
   program
@@ -169,7 +190,7 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('health')
-    .description('show the health checks of the node, and the problems of the cluster')
+    .description('show the health checks of the node, the problems of the cluster, and the latency of writes')
     .action(
       act(async (_, command: Command) => {
         const invocation = Invocation.of(command, io);
@@ -190,10 +211,9 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
           },
         });
         io.noteLine(`the node is ${status}`);
-        if (view !== null) io.noteLine(`cluster ${view.clusterId}: ${view.headline}`);
-        for (const problem of view?.problems ?? []) io.noteLine(lineOf(problem));
+        if (view !== null) for (const note of healthNotesOf(view)) io.noteLine(note);
         if (!(view ?? node.cluster).hasQuorum) return ExitCode.noQuorum;
-        if (view !== null && affectsRequests(view)) return ExitCode.degraded;
+        if (view !== null && (affectsRequests(view) || hasSlowLeader(view))) return ExitCode.degraded;
         return status === 'healthy' ? ExitCode.healthy : ExitCode.degraded;
       }),
     );

@@ -7,14 +7,23 @@ export function table(
   paint: (cell: string) => string,
 ): string {
   const cells = [head.map((name) => name.toUpperCase()), ...rows.map((row) => row.map(show))];
-  const widths = head.map((_, column) => cells.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0));
+  const widths = head.map((_, column) => widthOf(cells.map((row) => row[column]?.length ?? 0)));
   const lines = cells.map((row) =>
     row
-      .map((cell, column) => paint(cell) + (column < row.length - 1 ? ' '.repeat(widths[column]! - cell.length) : ''))
+      .map((cell, column) => paint(cell) + ' '.repeat(Math.max(0, widths[column]! - cell.length)))
       .join('  ')
       .trimEnd(),
   );
   return `${lines.join('\n')}\n`;
+}
+
+/** A cell that is longer than this, and than twice the median of its column, shifts only its own row. */
+const alignedLength = 64;
+
+function widthOf(lengths: readonly number[]): number {
+  const sorted = Uint32Array.from(lengths).sort();
+  const most = Math.max(alignedLength, 2 * sorted[Math.floor((sorted.length - 1) / 2)]!);
+  return sorted.findLast((length) => length <= most)!;
 }
 
 function show(value: unknown): string {

@@ -1,12 +1,15 @@
 /** How `raft kv put` reads its value. */
 
 import { isUtf8 } from 'node:buffer';
+import { stat } from 'node:fs/promises';
 import type { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { isJsonText, type WireValue } from '@raft/kv/etcd';
-import { chunksOf, nameOfInput } from '../input.js';
+import { chunksOf, isStandardInput, nameOfInput } from '../input.js';
+import type { Invocation } from '../invocation.js';
 import { jsonArgument } from '../json-argument.js';
 import type { Terminal } from '../output/terminal.js';
+import { SizeLimit } from './size-limit.js';
 import { ofBytes, ofJson } from './stored.js';
 
 export interface ValueFlags {
@@ -16,15 +19,19 @@ export interface ValueFlags {
   readonly bytes: boolean;
 }
 
-/** Far above any limit of a command, and small enough to end an endless input. */
-const maxInputBytes = 128 * 1024 * 1024;
-
 const refused = (why: string): RaftError => invalidArgument(`nothing was sent: ${why}`);
 
-export async function givenValue(argument: string | undefined, flags: ValueFlags, io: Terminal): Promise<WireValue> {
+/** `slack`: how many times larger than a command the input may be. */
+export async function givenValue(
+  argument: string | undefined,
+  flags: ValueFlags,
+  invocation: Invocation,
+  slack = 1,
+): Promise<WireValue> {
+  const { io } = invocation;
   if (flags.file !== undefined) {
     if (argument !== undefined) throw refused('give a value or --file, and not both');
-    return ofContent(await read(flags.file, io), nameOfInput(flags.file), flags);
+    return ofContent(await read(flags.file, invocation, slack), nameOfInput(flags.file), flags);
   }
   if (argument === undefined) throw refused('the value is missing. Give it after the key, or with --file');
   if (argument !== '-') return ofArgument(argument, flags, io);
@@ -33,17 +40,21 @@ export async function givenValue(argument: string | undefined, flags: ValueFlags
     io.noteLine("warning: the value is the string '-'. To read standard input, use --file -");
     return ofArgument(argument, flags, io);
   }
-  const content = await read('-', io);
+  const content = await read('-', invocation, slack);
   if (content.length > 0) return ofContent(content, nameOfInput('-'), flags);
   throw refused("standard input is empty. To store an empty value, use --file -; to store '-', use --string");
 }
 
-async function read(file: string, io: Terminal): Promise<Buffer> {
+async function read(file: string, invocation: Invocation, slack: number): Promise<Buffer> {
+  const limit = new SizeLimit(invocation);
+  // `chunksOf` reports a file that cannot be read. The size of a pipe shows only as it is read.
+  const size = isStandardInput(file) ? 0 : ((await stat(file).catch(() => null))?.size ?? 0);
+  await limit.check(`${file} (${size} bytes)`, size, slack);
   const chunks: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of chunksOf(file, io)) {
+  for await (const chunk of chunksOf(file, invocation.io)) {
     length += chunk.length;
-    if (length > maxInputBytes) throw refused(`${nameOfInput(file)} is too large for one value: split it`);
+    await limit.check(nameOfInput(file), length, slack);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

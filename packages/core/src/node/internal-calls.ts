@@ -25,3 +25,11 @@ export function countFailedCalls(node: AnyNode, calls: FailedCalls, { isThrottle
   // A node of an older copy of this package cannot count them.
   partsOf(node).lifecycle.live?.proposalMetrics.count?.(calls, isThrottled);
 }
+
+/**
+ * The size limit of a node's commands, for the messages of its servers. Undefined for a stand-in of a node.
+ * @internal
+ */
+export function maxCommandBytesOf(node: AnyNode): number | undefined {
+  return (partsOf(node) as NodeParts | undefined)?.options.maxCommandBytes;
+}

@@ -11,13 +11,13 @@ import {
   maxStalledSeconds,
   received,
   type Stamped,
-  setTime,
   sharedNow,
   sharedTime,
   type ThreadData,
   type ToHost,
   type ToThread,
 } from '../thread/protocol.js';
+import { startHeartbeat } from './heartbeat.js';
 import { startWorker } from './worker.js';
 
 interface Events {
@@ -62,10 +62,10 @@ export class Thread extends EventEmitter<Events> {
     super();
     this.#options = options;
     const { plan, maxStallMs, locations } = options;
-    const hostAliveAt = sharedTime(sharedNow());
+    const times = { hostAliveAt: sharedTime(sharedNow()), hostBlockedMs: sharedTime(0) };
     const unreadLines = new Int32Array(new SharedArrayBuffer(4));
-    this.#data = { plan, locations, maxStallMs, hostAliveAt, unreadLines, leaseSlots: this.leaseSlots };
-    this.#heartbeat = setInterval(() => setTime(hostAliveAt, sharedNow()), Math.min(250, maxStallMs / 10));
+    this.#data = { plan, locations, maxStallMs, ...times, unreadLines, leaseSlots: this.leaseSlots };
+    this.#heartbeat = startHeartbeat(this.#data, typeof options.runs === 'string');
     // With a directory, the timer keeps the process alive until `stop`, since it may have to take over the member.
     if (!('dir' in plan)) this.#heartbeat.unref();
   }

@@ -55,7 +55,11 @@ export class LocalServer {
     this.#sharedCode = sharedCode;
     this.#offer = offer;
     this.#admin = new LocalAdmin(node);
-    this.#clients = new ClientServer(node, { maxFrameBytes, metrics: () => node.metricsOnDemand() });
+    this.#clients = new ClientServer(node, {
+      maxFrameBytes,
+      frameSetting: 'raft.max_command_bytes',
+      metrics: () => node.metricsOnDemand(),
+    });
   }
 
   /** The node must be running. */

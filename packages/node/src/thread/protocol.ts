@@ -34,6 +34,8 @@ export interface ThreadData {
   readonly maxStallMs: number;
   /** The time of the host's last heartbeat. */
   readonly hostAliveAt: SharedTime;
+  /** The sum of the delays of the host's late heartbeats. It stays 0 for a member in the host's own event loop. */
+  readonly hostBlockedMs: SharedTime;
   /** See `lease-slots.ts`. */
   readonly leaseSlots: BigInt64Array;
   /** A shared counter of the log lines that the host has not read. */
@@ -138,6 +140,9 @@ export function setTime(cell: SharedTime, time: number): void {
 export function timeOf(cell: SharedTime): number {
   return Number(Atomics.load(cell, 0));
 }
+
+/** From this delay on, a heartbeat of the host is late. */
+export const lateHeartbeatMs = 100;
 
 /** How long a stop waits for a stalled thread or start: as long as the engine waits for its store to close. */
 export const maxStalledSeconds = 30;

@@ -86,6 +86,9 @@ export interface NodeStatus {
   readonly urls: readonly string[];
   /** The largest frame that the node accepts. */
   readonly maxFrameBytes: number;
+  /** The setting that raises `maxFrameBytes`, and the size limit of a command. Both are for messages, and absent from older nodes. */
+  readonly frameSetting?: string | undefined;
+  readonly maxCommandBytes?: number | undefined;
   /** As a follower too, the node keeps the order of any number of commands, and repeats a lost one by itself. Older ones do not. */
   readonly keepsOrder?: boolean;
   /** The node and its carrier accept binary frames. */

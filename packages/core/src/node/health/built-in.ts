@@ -37,7 +37,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     membership: membershipCheck(bootstrapper.agreement),
     zones: zonesCheck(parts, nodeMonitor.memberFacts),
     'state-hashes': () => parts.differingMembers.finding(),
-    storage: storageCheck(parts, nodeMonitor.recentSyncs),
+    storage: storageCheck(parts, nodeMonitor.recentSyncs, nodeMonitor.syncStalls.lost),
     transport: transportCheck(parts, nodeMonitor.peers),
     'replication-lag': replicationLagCheck({
       clusterInfo,

@@ -15,6 +15,7 @@ import { Peers } from './peer-monitor.js';
 import { QuotaMonitor } from './quota.js';
 import { RecentValues } from './recent-values.js';
 import { Stalls } from './stalls.js';
+import { SyncStalls } from './sync-stalls.js';
 import { Ticker } from './ticker.js';
 
 export interface NodeMonitorParts
@@ -40,6 +41,7 @@ export class NodeMonitor {
   readonly peers: Peers;
   readonly memberFacts: MemberFacts;
   readonly stalls: Stalls;
+  readonly syncStalls: SyncStalls;
   readonly quota: QuotaMonitor;
   /** When this node's log, and its commit index, reached each index. */
   readonly logTimes = new IndexTimes();
@@ -58,6 +60,7 @@ export class NodeMonitor {
     this.rotatedAt = clock.now();
     this.rates = new Rates(this.sample(), options);
     this.stalls = new Stalls(parts);
+    this.syncStalls = new SyncStalls(parts);
     this.quota = new QuotaMonitor(parts);
     this.memberEvents = new MemberEvents(parts);
     this.peers = new Peers({
@@ -121,6 +124,7 @@ export class NodeMonitor {
 
   stop(): void {
     this.ticker.stop();
+    this.syncStalls.stop();
   }
 
   private tick(now: number, lateMs: number): void {
@@ -133,6 +137,7 @@ export class NodeMonitor {
     this.memory.poll();
     this.quota.poll();
     this.stalls.poll(now, lateMs);
+    this.syncStalls.poll(now);
     // After a pause of this node, a lack of contact says nothing about the peers.
     if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberEvents.poll(now);
     else this.memberEvents.paused(lateMs);

@@ -40,6 +40,7 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
     instrumentation.written(write, durationMs);
     nodeMonitor.syncLatency.record(durationMs);
     nodeMonitor.recentSyncs.add(durationMs);
+    nodeMonitor.syncStalls.written(durationMs);
     const { blocks, compactTo, install } = write;
     disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
     const first = blocks[0];

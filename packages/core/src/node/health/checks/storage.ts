@@ -3,6 +3,7 @@ import type { Clock } from '../../../contracts/clock.js';
 import { RaftError } from '../../../contracts/errors.js';
 import { healthCheckKey } from '../../../disk/keys.js';
 import { backupAdvice } from '../../../util/advice.js';
+import type { LostTime } from '../../../util/lost-time.js';
 import type { NodeContext } from '../../context/context.js';
 import type { RecentValues } from '../../monitoring/recent-values.js';
 
@@ -12,9 +13,9 @@ const stepMs = 10;
 
 /**
  * Writes, reads and removes a scratch record, synced like a log write. The disk is slow if that write and most of the
- * last ones are.
+ * last ones are, or if log writes have lost much of the recent time in stalls.
  */
-export function storageCheck(context: NodeContext, recentSyncs: RecentValues): HealthProbe {
+export function storageCheck(context: NodeContext, recentSyncs: RecentValues, stalls: LostTime): HealthProbe {
   const { storage, options, clock, replica, onFailure } = context;
   let count = 0;
   return async ({ signal }) => {
@@ -41,7 +42,9 @@ export function storageCheck(context: NodeContext, recentSyncs: RecentValues): H
     }
     if (!options.syncWrites) return unsynced;
     recentSyncs.add(writeMs);
-    return Math.min(writeMs, recentSyncs.median) < slowSyncMs ? works : slow(recentSyncs.median);
+    if (Math.min(writeMs, recentSyncs.median) >= slowSyncMs) return slow(recentSyncs.median);
+    const lost = stalls.describe(clock.now());
+    return lost === null ? works : stalling(lost);
   };
 }
 
@@ -69,6 +72,12 @@ async function timeOnDisk(clock: Clock, signal: AbortSignal, write: () => Promis
 function slow(ms: number): HealthFinding {
   const nextStep = "move other load off the store's disk or server, or give it a faster one";
   return { level: 'degraded', message: `a synced write takes ${Math.round(ms)} ms`, nextStep };
+}
+
+function stalling(lost: string): HealthFinding {
+  const nextStep =
+    "check whether the store's disk or server is throttled or shared; move other load off it, or use a faster one";
+  return { level: 'degraded', message: `synced writes stalled ${lost}`, nextStep };
 }
 
 const works: HealthFinding = { level: 'healthy', message: 'a record was written, read and removed' };
