@@ -38,8 +38,9 @@ export function readContexts(env: Io['env']): Contexts {
   }
   try {
     return { ...none, ...(JSON.parse(text.trimStart()) as Partial<Contexts>) };
-  } catch (cause) {
-    throw invalidArgument(`${file} cannot be read as JSON; correct it, or move it aside`, { cause });
+  } catch {
+    // The parser's error is left out, because it quotes the file, which holds tokens.
+    throw invalidArgument(`${file} cannot be read as JSON; correct it, or move it aside`);
   }
 }
 

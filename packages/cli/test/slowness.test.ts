@@ -2,7 +2,7 @@ import { adminServer } from '@raft/admin-http';
 import { lock } from '@raft/coordination';
 import { RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
-import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { TestCluster } from '../../../tooling/vitest/test-cluster.ts';
 import { raft } from './support/shell.js';
 
@@ -62,6 +62,62 @@ it('findings of slowness change no probe, and do not hold up a restart', async (
   expect(await run('wait')).toMatchObject({ code: 0, out: expect.stringContaining('safe to restart') });
   expect((await run('status')).code).toBe(0);
   expect(await run('health')).toMatchObject({ code: 2, notes: expect.stringContaining('on a, b and c, overload') });
+});
+
+describe('health on a follower', () => {
+  const other = ['a', 'b', 'c'].find((id) => id !== node.nodeId && id !== node.leader);
+
+  /** Every member is well, except as `changes` says. */
+  function health(id, { check, isCustom, ...stats }) {
+    const well = { ...node.health(), healthy: true, status: 'healthy', checks: [] };
+    const checks = check
+      ? [{ name: check, level: 'degraded', healthy: true, message: 'slow', nextStep: 'a step', isCustom }]
+      : [];
+    vi.spyOn(node, 'healthCheck').mockResolvedValue(well);
+    changeReports((report) => {
+      const isChanged = report.stats.nodeId === id;
+      return {
+        ...report,
+        stats: { ...report.stats, avgApplyLatencyMs: 0, ...(isChanged && stats) },
+        health: { ...well, checks: isChanged ? checks : [] },
+      };
+    });
+    return run('health');
+  }
+
+  it.each([
+    ['leader', { check: 'storage' }, 2],
+    ['leader', { check: 'event-loop' }, 2],
+    ['leader', { check: 'storage', syncWrites: false }, 0],
+    ['leader', { check: 'replication-lag' }, 0],
+    ['leader', { check: 'host', isCustom: true }, 0],
+    ['other follower', { check: 'storage' }, 0],
+  ])('prints a finding of the %s, %o, and exits with %i', async (role, changes, code) => {
+    const id = role === 'leader' ? node.leader : other;
+    expect(await health(id, changes)).toMatchObject({
+      code,
+      notes: expect.stringContaining(`on ${id}, ${changes.check}`),
+    });
+  });
+
+  it('gives the latency of writes', async () => {
+    const { notes } = await health(other, { avgApplyLatencyMs: 4.2, applyLatencyP99Ms: 31 });
+    expect(notes).toContain(`All is well\nrecent writes took 4.2 ms on average (p99: 31 ms) on ${other}`);
+  });
+
+  it.each([false, true])('does not call slow writes well, and exits with 0 (an older node: %s)', async (isOlder) => {
+    const { fetch } = globalThis;
+    vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
+      const response = await fetch(url, init);
+      if (!isOlder || !String(url).includes('/cluster?')) return response;
+      const headers = [...response.headers].filter(([name]) => name !== 'content-length');
+      return Response.json({ ...(await response.json()), headline: 'All is well' }, { headers });
+    });
+    const { code, notes } = await health(other, { avgApplyLatencyMs: 1_200, applyLatencyP99Ms: 2_000 });
+    expect(code).toBe(0);
+    expect(notes).toContain(`Writes are slow: 1.2 s on ${other}`);
+    expect(notes).toMatch(/no check names a cause.*#writes-are-slow/);
+  });
 });
 
 it.each(['0', '20ms'])('a lock that is not free within %s names its holder', async (wait) => {

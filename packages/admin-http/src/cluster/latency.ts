@@ -31,7 +31,11 @@ export function writeLatencyOf(view: Pick<ClusterView, 'members' | 'problems' | 
   const { nodeId: member, avgApplyLatencyMs: meanMs, applyLatencyP99Ms } = slowest;
   // A percentile is rounded to its bucket, which can lie below the mean of equal values.
   const figures = `${latency(meanMs)} on average (p99: ${latency(Math.max(meanMs, applyLatencyP99Ms))})`;
-  const message = `recent writes took ${figures} on ${member}, the slowest member`;
+  const isBlocked = view.members.some(({ checks }) =>
+    checks.some(({ name, level }) => name === 'host' && level !== 'healthy'),
+  );
+  const beyond = isBlocked ? ', plus the wait in the blocked application' : '';
+  const message = `recent writes took ${figures} on ${member}, the slowest member${beyond}`;
   const isExplained = !view.hasQuorum || view.problems.some(({ runbook }) => causes.includes(runbook));
   if (meanMs < slowWriteMs || isExplained) return { member, meanMs, message, unexplained: null };
   const unexplained = {

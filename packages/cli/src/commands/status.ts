@@ -41,7 +41,7 @@ function affectsRequests({ level, problems }: Pick<Survey, 'level' | 'problems'>
   return level === 'critical' || problems.some(affectsData);
 }
 
-/** Whether the leader's disk or event loop has a finding. Every write waits for both, whichever member it is sent to. */
+/** Whether the leader's disk or event loop has a finding. Both can delay any request, whichever member it is sent to. */
 function hasSlowLeader({ members, leader }: ClusterView): boolean {
   const { checks = [], report } = members.find(({ id }) => id === leader) ?? {};
   return checks.some(({ name, level, isCustom }) => {

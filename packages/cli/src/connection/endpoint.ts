@@ -7,14 +7,21 @@ const defaultPort = 8080;
 const defaultPrefix = '/consensus';
 export const defaultEndpoint = `http://127.0.0.1:${defaultPort}${defaultPrefix}`;
 
+const hasCredentials = (): Error => invalidArgument('an endpoint cannot contain credentials: set RAFT_TOKEN instead');
+
+/** The URLs of a list. An endpoint with an `@` is checked first, because a comma in its password has split it in two. */
+export function endpointUrls(texts: readonly string[], usesTls: boolean): string[] {
+  for (const text of texts) if (text.includes('@')) endpointUrl(text, usesTls);
+  return texts.map((text) => endpointUrl(text, usesTls));
+}
+
 /** The URL for `host`, `host:port` or a URL. Without a scheme, it is HTTPS if `usesTls`. */
 export function endpointUrl(text: string, usesTls: boolean): string {
   const hasScheme = text.includes('://');
   const written = hasScheme ? text : `${usesTls ? 'https' : 'http'}://${isIPv6(text) ? `[${text}]` : text}`;
   const url = URL.canParse(written) ? new URL(written) : undefined;
-  if (url?.username || url?.password) {
-    throw invalidArgument('an endpoint cannot contain credentials: set RAFT_TOKEN instead');
-  }
+  // A password with a character such as `/` or `#` makes the URL invalid.
+  if (url === undefined ? text.includes('@') : url.username || url.password) throw hasCredentials();
   // URL would read a bare port number as an IPv4 address.
   if (
     url === undefined ||
@@ -22,7 +29,11 @@ export function endpointUrl(text: string, usesTls: boolean): string {
     url.search !== '' ||
     /^(\d*$|\/|https?:?\/(?!\/))/.test(text)
   ) {
-    throw invalidArgument(`the endpoint '${text}' must be HOST:PORT, or an http or https URL`);
+    if (text.includes('@')) throw hasCredentials();
+    // A query may hold a token.
+    throw invalidArgument(
+      `the endpoint '${text.replace(/(?<=[?#]).+/s, '…')}' must be HOST:PORT, or an http or https URL`,
+    );
   }
   if (!hasScheme && (isIPv6(text) || !/^[^/]*:\d+(\/|$)/.test(text))) url.port = String(defaultPort);
   return url.origin + url.pathname.replace(/\/+$/, '');

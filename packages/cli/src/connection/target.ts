@@ -2,7 +2,7 @@ import { invalidArgument } from '@raft/core/internal';
 import { endpoints } from '../arguments.js';
 import { type Context, contextNamed, readContexts } from '../contexts.js';
 import type { Io } from '../io.js';
-import { defaultEndpoint, endpointUrl } from './endpoint.js';
+import { defaultEndpoint, endpointUrls } from './endpoint.js';
 import { type TlsPaths, usesTls } from './tls.js';
 
 export interface TargetFlags extends TlsPaths {
@@ -44,9 +44,7 @@ export function targetOf(flags: TargetFlags, env: Io['env']): Target {
   const saved = given === undefined ? chosenContext(flags, env) : undefined;
   const credentials = credentialsOf(flags, env, saved);
   const written = given ?? saved?.endpoint;
-  const endpoint = (written ?? [defaultEndpoint.replace('http://', '')]).map((one) =>
-    endpointUrl(one, usesTls(credentials)),
-  );
+  const endpoint = endpointUrls(written ?? [defaultEndpoint.replace('http://', '')], usesTls(credentials));
   if (usesTls(flags) && endpoint.every((url) => url.startsWith('http:'))) {
     throw invalidArgument('--cacert, --cert and --key need TLS: write the endpoint with https://, or as HOST:PORT');
   }
