@@ -2,6 +2,12 @@
 #
 # Two clusters can have the same name, so `cluster` alone does not identify one. Most rules keep every label apart from
 # instance, pod and node. They use max, because several processes can report the same member.
+#
+# Give each cluster its own cluster_id. If two clusters share one, the healthy cluster can hide the other's outage:
+# - RaftClusterUnreachable is missed if both clusters have the same namespace and job.
+# - RaftNoLeader is missed if both have the same namespace, and a label other than instance and pod differs between the
+#   members, as with a job per member.
+# With a label that differs between the members, an alert about the whole cluster can also fire once for each member.
 groups:
   - name: raft
     rules:
@@ -43,6 +49,8 @@ groups:
           next: "Check that the members run. If they do, the page Targets of Prometheus says why its scrapes fail"
       # A deploy can move the leader once for each member, and its rollback again. So the first part counts only the changes
       # that one process has seen. The second counts across restarts, for leaders that crash in turn.
+      # So the alert needs more than five elections in 10 minutes, and more elections than there are voters. If members restart
+      # meanwhile, it needs more than 5 + 2 × voters: 12 elections for three members.
       - alert: RaftFrequentElections
         expr: |-
           max without (instance, pod, node) (
@@ -189,6 +197,8 @@ groups:
   # Every member reports these. A member that is cut off has old figures, so gauges are taken from the leader.
   # The counters are stored in the map. A member that restarts counts up again from its snapshot, as in 7, 4, 7, which
   # increase() would take for 7 new failures. So the rules follow the highest value of the last 10 minutes.
+  # That has two limits. If all members were down for more than 10 minutes, their restart can fire these alerts again for old
+  # failures. And the rules miss the failures of the first 10 minutes after a count has fallen, as after a restore.
   - name: raft-jobs
     rules:
       - alert: RaftQueueBacklog
@@ -244,6 +254,7 @@ groups:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
           summary: "Schedule {{ $labels.schedule }} has left out ticks"
           next: "No instance was running, or a run took longer than the interval. raft cron run makes up for one"
+      # A run that a shutdown aborts counts as failed, so a deploy during a run can fire this alert.
       - alert: RaftCronFailing
         expr: increase(max without (instance, pod, node) (max_over_time(raft_cron_failures_total[10m]))[1h:30s]) > 0
         labels: { severity: warning }

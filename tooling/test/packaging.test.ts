@@ -12,6 +12,7 @@ import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
 import { followMinorVersions, newRequirements } from '../scripts/lib/versions.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { printedLines } from '../verify/install/manual.mjs';
 import { readmeOf } from '../verify/install/readmes.mjs';
 import { newFolder } from '../vitest/folders.ts';
 import { blocksIn } from './manual/pages.ts';
@@ -64,8 +65,8 @@ test('a shipped README names the pages that are not shipped, and does not link t
   expect(readme).not.toMatch(/\]\((?!https:|#)/);
 });
 
-test('every page installs with the lines of docs/guides/install.md, which `verify -- install` runs', () => {
-  const tested = readFileSync(join(root, 'docs/guides/install.md'), 'utf8');
+test('every page installs with the lines that `verify -- install` runs', () => {
+  const tested = readFileSync(join(root, 'docs/guides/install.md'), 'utf8') + printedLines('by hand');
   const lines = blocksIn('sh').flatMap(
     ({ code }) => code.match(/^(npm install|pnpm add) (.*\\\n)*.*(raft-|git\+).*$/gm) ?? [],
   );

@@ -201,6 +201,25 @@ export class AdminClient {
   }
 }
 
+/**
+ * A client of the admin API. It repeats no request.
+ *
+ * A response counts only if it has the fields that a member sends. Any other response, such as a proxy's login page, a
+ * gateway's JSON or a body that is cut off, is treated like a lost connection. The call rejects with
+ * `RAFT_CONNECTION_FAILED`, and with `details.httpStatus` if the response was complete. A change is `indeterminate`, and
+ * any other call is `retryable`. The error names what the response lacks, which also helps to write a mock.
+ *
+ * - An empty list counts as a result of `nodes()` and `snapshots()`, whoever sent it.
+ * - In an admin API of your own, the results of `/config`, `/config/reload` and `/config/check` have no fixed fields, so
+ *   members mark them with the header `X-Raft-Admin-Api`. If a proxy removes that header, a gateway's own JSON with
+ *   status 200 and `Cache-Control: no-store` passes for such a result.
+ * - `send()` resolves with any response but a problem document, also with a proxy's.
+ *
+ * For a response that is not a member's, the `raft` command exits with 4, and the console says that the node did not
+ * answer. Both say if a change may have taken effect. `connect` of `@raft/client` rejects at once with
+ * `RAFT_INVALID_CONFIG`, but keeps trying until `connectTimeoutMs` after 408, 429 or a status from 500 on. A client that
+ * has been connected at that URL keeps dialling, and its calls wait until their deadlines.
+ */
 export function adminClient(options: AdminClientOptions): AdminClient {
   return new AdminClient(options);
 }

@@ -16,7 +16,7 @@ function changesOf(discovery: Discovery): () => Promise<DiscoveryChange | undefi
 
 describe.skipIf(missing !== undefined)('with a real API server', () => {
   let api: Kubernetes;
-  /** Of a service account with the rights that docs/reference/discovery.md lists. */
+  /** Of a service account with the rights that docs/guides/discovery.md lists. */
   let token: string;
   let kubeconfig: string;
 

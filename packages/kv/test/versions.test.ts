@@ -11,7 +11,7 @@ it('outside compat, the code compares a version only with a named one', () => {
 });
 
 it('the manual lists every version', () => {
-  const page = readFileSync(new URL('../../../docs/reference/versions.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/internals/formats.md', import.meta.url), 'utf8');
   const [table] = page.split("## The map's versions")[1].split('\n## ');
   const listed = [...table.matchAll(/^\| (\d+) /gm)].map(([, version]) => Number(version));
   expect(listed).toEqual([...new Set(Object.values(since))]);

@@ -39,6 +39,6 @@ it('the table of features and outcomes in the manual matches the outcomes that t
     '|---|---|---|',
     ...rows.map((row) => line([row, features[row].outcomes.usually, exceptionsOf(row)])),
   ];
-  const page = readFileSync(new URL('../../../docs/reference/outcomes.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/internals/outcomes.md', import.meta.url), 'utf8');
   expect(page.split('\n\n').find((block) => block.startsWith('| feature |'))).toBe(table.join('\n'));
 });

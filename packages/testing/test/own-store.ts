@@ -10,10 +10,10 @@ import {
 
 const hex = (key: Uint8Array): string => Buffer.from(key).toString('hex');
 
-/** The lock. A store that other processes can open needs one of the kernel or of its server. */
+// The lock. A store that other processes can open needs one of the kernel or of its server.
 const inUse = new WeakSet<object>();
 
-/** What is particular to a library: here a `Map`, whose keys sort as hexadecimal text. */
+// What is particular to a library: here a `Map`, whose keys sort as hexadecimal text.
 class MapEngine implements StorageEngine {
   constructor(private readonly records: Map<string, StoredRecord>) {}
 
@@ -28,7 +28,7 @@ class MapEngine implements StorageEngine {
     return chosen.map((key) => structuredClone(this.records.get(key)!));
   }
 
-  /** All or nothing: nothing in it can fail. With `flush` a real store syncs here. */
+  // All or nothing: nothing in it can fail. With `flush` a real store syncs here.
   write(ops: readonly BatchOp[], _flush: boolean): void {
     for (const op of ops) {
       if (op.type === 'delete') this.records.delete(hex(op.key));
@@ -46,7 +46,7 @@ class MapEngine implements StorageEngine {
   }
 }
 
-/** `BaseStorage` adds the order of calls, the checks of arguments and checksums, and the stop after a failure. */
+// `BaseStorage` adds the order of calls, the checks of arguments and checksums, and the stop after a failure.
 export class MapStorage extends BaseStorage<MapEngine> {
   constructor(private readonly records: Map<string, StoredRecord>) {
     super({ errors: new StoreErrors({ store: 'map storage', place: 'here' }), sync: true, logger: silentLogger });

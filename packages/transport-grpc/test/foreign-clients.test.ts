@@ -80,9 +80,9 @@ describe('a client generated from raft.proto', () => {
     });
   });
 
-  it('can make the request that the reference shows', async () => {
-    const reference = readFileSync(new URL('../../../docs/reference/transports.md', import.meta.url), 'utf8');
-    const [, example] = reference.match(/```json\n(.*?)```/s)!;
+  it('can make the request that the README shows', async () => {
+    const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+    const [, example] = readme.match(/```json\n(.*?)```/s)!;
     const call = JSON.parse(example!) as { caller: { cluster_id: string; target_id: string }; request: object };
     const { node, client } = await start({}, { clusterId: call.caller.cluster_id, nodeId: call.caller.target_id });
     const answered = client.call('RequestVote', call);

@@ -6,7 +6,7 @@ import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
 import { grpcTransport } from '../src/index.js';
 
 const missing = await whyNoService('grpcurl');
-const page = readFileSync(new URL('../../../docs/reference/transports.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 
 async function leader(): Promise<string> {
   const [port] = await freePorts(1);

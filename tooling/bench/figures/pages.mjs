@@ -18,7 +18,12 @@ import { performanceTables } from './performance-tables.mjs';
  *   what stands between `from` and the next `to` is replaced
  */
 
-const tablesByPage = { 'docs/reference/performance.md': performanceTables, 'docs/reference/workloads.md': moreTables };
+const { growth, ...mainTables } = performanceTables;
+const tablesByPage = {
+  'docs/reference/performance.md': mainTables,
+  'docs/reference/workloads.md': moreTables,
+  'docs/internals/write-path.md': { growth },
+};
 
 /** By suite. @type {Map<string, Figures & { page: string }>} */
 export const published = new Map(

@@ -51,21 +51,21 @@ const runs = [
     programs: ['prometheus'],
     script: `TMPDIR=$PWD node tooling/examples/observe.mjs >observe.log &
       eventually grep -q Ctrl-C observe.log
-      ${printed('docs/guides/observability-demo.md', 'hello-1').replace(/grep (.*)\/tmp/, 'when_ready grep $1.')}`,
+      ${printed('examples/prometheus/README.md', 'hello-1').replace(/grep (.*)\/tmp/, 'when_ready grep $1.')}`,
     prints: ['"hello-1"'],
   },
   {
     name: 'consul for development',
     programs: ['consul'],
     script: `${printed('packages/discovery-consul/README.md', 'consul agent')} >consul.log &
-      when_ready ${printed('docs/reference/discovery.md', 'consul members')}`,
+      when_ready ${printed('docs/guides/discovery.md', 'consul members')}`,
     prints: ['alive'],
   },
   {
     name: 'sqlite3 to compare members, and to list a schema',
     programs: ['sqlite3'],
     script: `sqlite3 app.db '${sqlite} INSERT INTO products VALUES (1)'
-      [ "$(${printed('docs/releases/older.md', 'sqlite3 -readonly')})" = "$(echo 1 | sha256sum)" ]
+      [ "$(${printed('examples/sqlite/README.md', 'sqlite3 -readonly')})" = "$(echo 1 | sha256sum)" ]
       sqlite3 app.db <<'END' | tr '\\n' ' ' | sed 's/.*/[&]/'\n${printed('examples/sqlite/README.md', 'SELECT sql')}END`,
     prints: [`[${sqlite} ]`],
   },

@@ -5,11 +5,14 @@ import { root } from '../../scripts/lib/workspace.mjs';
 /** @param {string} name a page of this checkout's guides, or an absolute path */
 const page = (name) => readFileSync(resolve(root, 'docs/guides', name), 'utf8');
 
+/** The page with an install block. @param {string} name */
+const pageOfInstall = (name) => (['pack', 'by hand'].includes(name) ? '../../tooling/README.md' : 'install.md');
+
 /**
  * The shell lines that a page prints below `<!-- MARK: NAME -->`.
  * @param {string} name
  */
-export function printedLines(name, pageName = 'install.md', mark = 'install') {
+export function printedLines(name, pageName = pageOfInstall(name), mark = 'install') {
   const lines = new RegExp(`<!-- ${mark}: ${name} -->\\s*\`\`\`sh\\n([^]*?)\`\`\``).exec(page(pageName))?.[1];
   if (lines === undefined) throw new Error(`docs/guides/${pageName} has no shell block marked "${mark}: ${name}"`);
   return lines;

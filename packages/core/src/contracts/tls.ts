@@ -7,7 +7,10 @@ export interface TlsCredentials {
   readonly ca?: string;
 }
 
-/** Credentials that can be rotated at run time. */
+/**
+ * Credentials that can be rotated at run time. A source without `guardConnection` is checked only at the handshake, so
+ * pass that method on if you wrap `tlsFiles`.
+ */
 export interface TlsSource {
   /** Used for new connections. */
   readonly current: TlsCredentials;

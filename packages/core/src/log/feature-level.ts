@@ -1,6 +1,6 @@
 import type { MachineCode } from '../contracts/machine-hooks.js';
 
-/** What each feature level adds. A level is never changed once it is released; see docs/reference/versions.md. */
+/** What each feature level adds. A level is never changed once it is released; see docs/internals/formats.md. */
 export const FeatureLevel = Object.freeze({
   /** The first release, which states no level. */
   initial: 1,

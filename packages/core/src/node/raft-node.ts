@@ -207,6 +207,12 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * Settles all pending requests and closes. A graceful stop, the default, first waits up to `timeoutMs` for them
    * and for the leader tasks. Idempotent; a node that was never started just becomes `stopped`. If the transport
    * or the storage fails to stop, everything else is released, and the call rejects with that error.
+   *
+   * - Discovery: its errors are ignored. If `unregister` and `stop` take more than about 4 s in all, the node logs a
+   *   warning, and its registration is left to expire.
+   * - Transport: its error is thrown once the storage is closed. If the transport hangs, the storage is closed after
+   *   2 s, and the call rejects with `RAFT_TIMEOUT` after 30 s.
+   * - Storage: after its error, the node is `stopped`. If it hangs, the call rejects with `RAFT_TIMEOUT` after 30 s.
    */
   stop(options?: StopOptions): Promise<void> {
     return this.lifecycle.stop(options);

@@ -6,6 +6,7 @@ import { plainName } from './spelling.js';
  * the option, and to those that name it in `rejects`.
  *
  * The table only shrinks: a new name would break the programs that pass it harmlessly.
+ * docs/internals/map.md#wrong-arguments lists the cases in which such a name only warns.
  */
 // biome-ignore format: one name per line would hide the rows.
 export const dangerousNames = {

@@ -222,6 +222,21 @@ class WatchedTlsFiles implements TlsFiles {
  * An expired certificate is accepted at start, so that the node can report it, but never replaces a valid one.
  * Nor does one whose key usage the peers of a transport would reject.
  *
+ * For the last ten seconds before a client's certificate expires, the admin API and etcd's port ask the client to reconnect, with
+ * `Connection: close` or GOAWAY. A client that has renewed its certificate then loses only what still runs at the expiry.
+ *
+ * Some versions of Node.js, such as 24.21.0 and 26.8.2, verify the intermediates that the other end sends, and then hide them.
+ * That affects a certificate whose intermediates are in neither `caFile` nor `certFile`, so appending them to `caFile` always helps:
+ *
+ * - With `crlFile`, the certificate is rejected with `UNABLE_TO_GET_ISSUER_CERT`.
+ * - Without `crlFile`, its connections end when `caFile` loses any authority, and the next handshake decides. A client's connections
+ *   also end when its own certificate expires, but not when an issuer expires.
+ * - A server of your own must call `setSecureContext` with the new `ca` when `caFile` loses an authority; an `SNICallback` is not
+ *   enough. Until then the certificate is rejected with `CERT_UNTRUSTED`, because the removed authority may have issued it.
+ *
+ * A resumed TLS session has no chain on any version. If a server of your own resumes sessions, such a certificate needs a recent full
+ * handshake with this process, after the last removal of an authority. `secureOptions: constants.SSL_OP_NO_TICKET` turns resumption off.
+ *
  * @throws {RaftError} `RAFT_INVALID_CONFIG` when the files cannot be read or used.
  */
 export function tlsFiles(options: TlsFilesOptions): TlsFiles {
