@@ -26,6 +26,7 @@ tests:
       - { eval_time: 14m, alertname: RaftClusterUnreachable, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftFrequentElections, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftQuorumAtRisk, exp_alerts: [] }
+      - { eval_time: 14m, alertname: RaftZoneHoldsQuorum, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftReplicationLag, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftMembersDiffer, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftSlowSync, exp_alerts: [] }
@@ -186,6 +187,21 @@ tests:
               runbook_url: "docs/guides/operations.md#writes-are-rejected"
               summary: "More than one write in twenty fails in cluster c"
               next: "The label reason of raft_proposals_rejected_total says why"
+  - name: RaftZoneHoldsQuorum fires, also across a change of the leader
+    interval: 15s
+    input_series:
+      - { series: 'raft_health_status{cluster="c",node="a",zone="x",check="zones"}', values: "1x12 stale" }
+      - { series: 'raft_health_status{cluster="c",node="b",zone="y",check="zones"}', values: "_x13 1x47" }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: RaftZoneHoldsQuorum, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: RaftZoneHoldsQuorum
+        exp_alerts:
+          - exp_labels: { cluster: c, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/guides/operations.md#one-zone-has-too-many-voters"
+              summary: "Cluster c stops when it loses one zone"
+              next: "raft status names the zone and its voters. Run voters in three zones, with fewer than half of them in each"
   - name: RaftMembersDiffer fires
     interval: 15s
     input_series:

@@ -80,6 +80,15 @@ groups:
           runbook_url: "docs/guides/operations.md#a-member-is-down-or-lags"
           summary: "Cluster {{ $labels.cluster }} stops when it loses one more node"
           next: "Start the members that are down. Before you restart or replace one, run raft backup FILE --stale, and copy the file to another machine"
+      # Only the leader has this check. The wait is longer than a vote needs to move back to a zone that has returned.
+      - alert: RaftZoneHoldsQuorum
+        expr: max without (instance, pod, node, zone, check) (raft_health_status{check="zones"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/guides/operations.md#one-zone-has-too-many-voters"
+          summary: "Cluster {{ $labels.cluster }} stops when it loses one zone"
+          next: "raft status names the zone and its voters. Run voters in three zones, with fewer than half of them in each"
       - alert: RaftReplicationLag
         expr: raft_replication_lag_entries > 10000
         for: 5m

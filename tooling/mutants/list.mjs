@@ -16,6 +16,7 @@ import { sessions } from './sessions.mjs';
 import { snapshots } from './snapshots.mjs';
 import { transfers } from './transfers.mjs';
 import { watchdogs } from './watchdogs.mjs';
+import { zones } from './zones.mjs';
 
 /** Every known bug that the simulator or a test must find when it is planted. */
 export const mutants = [
@@ -37,4 +38,5 @@ export const mutants = [
   ...admission,
   ...copies,
   ...application,
+  ...zones,
 ];

@@ -65,6 +65,7 @@ tls:
 
 # `required`: never two pods on one machine. `preferred`: also runs on fewer machines than pods.
 antiAffinity: preferred
+# With topology.kubernetes.io/zone, `antiAffinity` applies to zones instead of machines: see docs/guides/kubernetes.md#zones.
 topologyKey: kubernetes.io/hostname
 nodeSelector: {}
 tolerations: []

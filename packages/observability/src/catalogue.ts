@@ -38,6 +38,12 @@ const byConsistency = { labels: ['consistency'], values: ['linearizable', 'lease
 export const metrics = {
   cluster_size: gauge('Voters in the configuration.'),
   cluster_healthy_nodes: gauge('Voters in contact with the leader; only on the leader.'),
+  // Scrape configurations often add a label `zone` for the target itself.
+  zone_voters: {
+    type: 'gauge',
+    help: 'Voters in each zone that has a member; only on the leader, and only if members have a zone.',
+    labels: ['member_zone'],
+  },
   is_leader: gauge('1 on the leader, else 0.'),
   has_quorum: gauge('1 while this node belongs to a working quorum, else 0.'),
   term: gauge('The current term.'),
@@ -115,7 +121,7 @@ export const metrics = {
   queue_failures_total: { type: 'counter', help: 'Attempts that have failed.', labels: ['queue'] },
   queue_evictions_total: {
     type: 'counter',
-    help: 'Results and own ids that a full map has evicted before the end of their retention.',
+    help: 'Results and custom ids that a full map has evicted before the end of their retention.',
     labels: ['queue', 'part'],
   },
   cron_overdue_seconds: {

@@ -27,6 +27,14 @@ function peers(
   });
 }
 
+function votersByZone(node: ObservedNode): readonly Reading[] {
+  const voters = new Map<string, number>();
+  for (const { zone, suffrage } of node.clusterInfo().nodes) {
+    if (zone !== undefined) voters.set(zone, (voters.get(zone) ?? 0) + (suffrage === 'voter' ? 1 : 0));
+  }
+  return [...voters].map(([zone, value]) => ({ value, labels: { member_zone: zone } }));
+}
+
 function traffic(node: ObservedNode, valueFrom: (traffic: Traffic) => number): readonly Reading[] {
   const stats = node.transportStats();
   if (stats === null) return [];
@@ -42,6 +50,7 @@ function traffic(node: ObservedNode, valueFrom: (traffic: Traffic) => number): r
 const readings = {
   cluster_size: (_, { clusterSize }) => one(clusterSize),
   cluster_healthy_nodes: (_, { healthyNodes }) => one(healthyNodes),
+  zone_voters: (node) => (node.isLeader ? votersByZone(node) : []),
   is_leader: ({ isLeader }) => flag(isLeader),
   has_quorum: (_, { hasQuorum }) => flag(hasQuorum),
   term: (_, { term }) => one(term),

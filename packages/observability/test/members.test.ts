@@ -8,6 +8,7 @@ import { Registry } from 'prom-client';
 import { expect, it } from 'vitest';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { Fleet, ofGuide } from '../../core/test/node/support/fleet.ts';
+import { ZonedFleet } from '../../core/test/node/support/zoned-fleet.ts';
 import { instrument } from '../src/index.js';
 
 const distinct = (ids) => [...new Set(ids)].filter(Boolean).sort();
@@ -69,4 +70,17 @@ it('a learner that waits for a vote adds nothing to the metrics that the example
   expect(await numbersOf('cluster_healthy_nodes')).toEqual([3]);
   expect(await numbersOf('replication_lag_entries')).toEqual([0, 0, 0]);
   expect(new Set(await numbersOf('health_status'))).toEqual(new Set([0]));
+});
+
+it('the leader counts the voters of each zone, and reports a zone that has too many', async () => {
+  await using fleet = await ZonedFleet.in('aab', { maxVoters: 3, minQuorum: 2 });
+  const registry = new Registry();
+  for (const id of ['i1', 'i2']) instrument(fleet.node(id), { registry });
+  await after(71_000);
+  await fleet.grow('c');
+  await after(1_000);
+  const series = (await valuesOf(registry, 'zone_voters')).map(({ labels, value }) => [labels.node, labels.member_zone, value]);
+  expect(series).toEqual([['i1', 'a', 2], ['i1', 'b', 1], ['i1', 'c', 0]]);
+  const checks = (await valuesOf(registry, 'health_status')).filter(({ labels }) => labels.check === 'zones');
+  expect(checks).toMatchObject([{ value: 1, labels: { node: 'i1' } }]);
 });

@@ -126,6 +126,17 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     expect((await loaded(configIn(objects), pod)).admin_api.enable_auth).toBe(true);
   });
 
+  it("with the manual's values for zones, keeps the pods in different zones and tells each its own", async () => {
+    const manual = readFileSync(`${deploy}/../docs/guides/kubernetes.md`, 'utf8');
+    const objects = await render(parse(/## Zones\n[^#]+?```yaml\n([^`]+)/.exec(manual)[1]));
+    const label = 'topology.kubernetes.io/zone';
+    const { podAntiAffinity } = objects['StatefulSet/orders'].spec.template.spec.affinity;
+    expect(podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution).toMatchObject([{ topologyKey: label }]);
+    const { name, valueFrom } = containerIn(objects).env.at(-1);
+    expect(valueFrom).toEqual({ fieldRef: { fieldPath: `metadata.labels['${label}']` } });
+    expect((await loaded(configIn(objects), { ...pod, [name]: 'eu-west-1a' })).zone).toBe('eu-west-1a');
+  });
+
   const reused = { appPort: 8000, config: { http: { host: '::', port: 8000 } } };
   const example = ['node', '/app/dist/node.js'];
   it.each([

@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { loadConfig } from '@raft/config';
 import { expect, it } from 'vitest';
-import { ofGuide } from '../../../packages/core/test/node/support/fleet.ts';
+import { ofGuide, ofSmallFleet } from '../../../packages/core/test/node/support/fleet.ts';
 import { printedProgram } from '../../verify/install/manual.mjs';
 
 it('the fleets of the tests in virtual time have the settings of the guide', async () => {
@@ -9,12 +10,17 @@ it('the fleets of the tests in virtual time have the settings of the guide', asy
   const given = new Function(names, `return ${source}`)('a', '10.0.0.1', 'http://etcd:2379', '', '', {});
   const { config } = await loadConfig({ node_id: 'a', discovery: given.discovery, ...given.config }, { env: {} });
   const { discovery, autopilot } = config;
-  expect(Object.keys(given.config.autopilot)).toEqual(['max_voters', 'dead_server_cleanup', 'auto_remove_after']);
-  expect(ofGuide).toEqual({
+  expect(Object.keys(given.config.autopilot)).toEqual(['max_voters', 'min_quorum', 'dead_server_cleanup', 'auto_remove_after']);
+  expect(ofSmallFleet).toEqual({
     leaveOnStop: discovery.leave_on_stop,
     removeUnlistedAfterMs: discovery.remove_unlisted_after,
     maxVoters: autopilot.max_voters,
+    minQuorum: autopilot.min_quorum,
     deadServerCleanup: autopilot.dead_server_cleanup,
     autoRemoveAfterMs: autopilot.auto_remove_after,
   });
+  const guide = readFileSync(new URL('../../../docs/guides/replaced-instances.md', import.meta.url), 'utf8');
+  for (const [size, { maxVoters, minQuorum = 3 }] of Object.entries({ 'three or four': ofSmallFleet, 'five or more': ofGuide })) {
+    expect(guide).toContain(`| ${size} | \`max_voters: ${maxVoters}, min_quorum: ${minQuorum}\` |`);
+  }
 });

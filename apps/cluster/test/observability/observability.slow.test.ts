@@ -205,10 +205,11 @@ const readExample = (path: string): string =>
 /** As Grafana asks them, with everything selected. */
 function dashboardQueries(): string[] {
   const { panels: top } = JSON.parse(readExample('grafana/consensus-dashboard.json'));
-  // This cluster has no state machines of its own.
+  // This cluster has no state machines of its own, and no zones.
   const panels = top.flatMap((panel) => (panel.title === 'State machines of your own' ? [] : (panel.panels ?? panel)));
   const variables = { $cluster: '.*', $namespace: '.*', $job: '.*', $node: '.*', $__rate_interval: '5s' };
-  return panels.flatMap(({ targets = [] }) => {
+  return panels.flatMap(({ title, targets = [] }) => {
+    if (title === 'Voters by zone') return [];
     return targets.map(({ expr }) => {
       const named = expr.replaceAll(`\${prefix}`, 'raft_').replaceAll(':30s]', ':1s]');
       return Object.entries(variables).reduce((query, [name, value]) => query.replaceAll(name, value), named);

@@ -55,6 +55,8 @@ export function truthOf({ status, checks, snapshotBytes, done }: NodeTruth): Rec
   return {
     cluster_size: [exactly(voters)],
     cluster_healthy_nodes: onLeader([exactly(voters)]),
+    // These members have no zones.
+    zone_voters: [],
     is_leader: [exactly(leads ? 1 : 0)],
     has_quorum: [exactly(1)],
     term: [exactly(stats.term)],

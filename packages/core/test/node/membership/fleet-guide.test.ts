@@ -5,7 +5,8 @@ import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import { memoryDiscovery, memoryStorage, memoryTransport, RaftNode } from '../../../src/index.js';
 import { after, clock } from '../support/clock.js';
-import { Fleet, ofGuide } from '../support/fleet.js';
+import { Fleet, ofGuide, ofSmallFleet } from '../support/fleet.js';
+import { ZonedFleet } from '../support/zoned-fleet.js';
 
 const guide = readFileSync(new URL('../../../../../docs/guides/replaced-instances.md', import.meta.url), 'utf8');
 
@@ -30,7 +31,7 @@ describe('one of three instances crashes, and then its successor', () => {
   it.each(['i1', 'i3'].flatMap((first) => [9_000, 11_000, 15_000].map((lifeMs) => [first, lifeMs])))(
     'the other two go on, if %s is first and the successor lives for %i ms',
     async (first, lifeMs) => {
-      expect(await survives(ofGuide, first, lifeMs)).toBe(true);
+      for (const settings of [ofGuide, ofSmallFleet]) expect(await survives(settings, first, lifeMs)).toBe(true);
     },
   );
 
@@ -53,7 +54,7 @@ it.each([
   [1_000 * Number(/minReadySeconds: (\d+)/.exec(guide)[1]), true],
   [0, false],
 ])('a release crashes after 20 s, and must be ready for %i ms: the fleet survives: %s', async (readyMs, survives) => {
-  await using fleet = await Fleet.of(3, ofGuide);
+  await using fleet = await Fleet.of(3, ofSmallFleet);
   for (const old of [...fleet.live]) {
     const [id] = await fleet.add();
     void after(20_000).then(() => fleet.crash(id));
@@ -82,13 +83,23 @@ it.each([
 it.each([
   [2, true],
   [3, false],
-])('of nine instances, a zone with %i voters is lost: the fleet survives: %s', async (count, survives) => {
+])('of nine instances, %i voters crash at once: the fleet survives: %s', async (count, survives) => {
   await using fleet = await Fleet.of(3, ofGuide);
   await fleet.add(6);
   await fleet.settles(ofGuide.maxVoters);
   await fleet.crash(...fleet.configuration.voters.slice(0, count));
   expect(await writes(fleet)).toBe(survives);
-  expect(guide).toContain('Votes ignore zones');
+});
+
+it.each([
+  [3, true],
+  [5, false],
+])('three instances allow %i voters, and lose a zone during a deploy: the fleet survives: %s', async (most, survives) => {
+  await using fleet = await ZonedFleet.in('abc', most === 3 ? ofSmallFleet : ofGuide);
+  await fleet.grow('a');
+  await after(30_000);
+  await fleet.loseZone('a');
+  expect(await writes(fleet)).toBe(survives);
 });
 
 it('the restored instance of the guide serves, although the registry lists a lost one with the lowest UUID', async () => {

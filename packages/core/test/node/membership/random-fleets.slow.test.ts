@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { after, clock } from '../support/clock.js';
+import { ofGuide, ofSmallFleet } from '../support/fleet.js';
 import { RandomFleet } from '../support/random-fleet.js';
 
 type Step = (fleet: RandomFleet) => Promise<unknown>;
@@ -124,7 +125,7 @@ const seeds = Array.from({ length: Number(process.env.RAFT_FLEET_SEEDS ?? rounds
 it.each(seeds)(
   'a fleet with the settings of the guide keeps its data through random deploys and crashes: seed %i',
   async (seed) => {
-    await using fleet = await RandomFleet.ofSeed(seed);
+    await using fleet = await RandomFleet.ofSeed(seed, seed % 3 === 0 ? ofSmallFleet : ofGuide);
     const steps: string[] = [];
     try {
       for (let round = 0; round < 3; round++) await deployWithFault(fleet, steps);

@@ -10,7 +10,7 @@ const { heartbeatIntervalMs, electionTimeoutMinMs, electionTimeoutMaxMs } = defa
 
 export const leaving = { leaveOnStop: true, removeUnlistedAfterMs: 15_000 };
 
-/** The settings of docs/guides/replaced-instances.md. */
+/** The settings of docs/guides/replaced-instances.md for five instances or more. */
 export const ofGuide = { ...leaving, maxVoters: 5, deadServerCleanup: true, autoRemoveAfterMs: 10_000 };
 
 /** The guide's settings for three or four instances. */

@@ -28,8 +28,8 @@ export class RandomFleet extends Fleet {
     this.syncMs = (id) => (isStalled(id) ? Infinity : usualMs);
   }
 
-  static async ofSeed(seed: number): Promise<RandomFleet> {
-    const fleet = new RandomFleet(seededRandom(seed));
+  static async ofSeed(seed: number, settings = ofGuide): Promise<RandomFleet> {
+    const fleet = new RandomFleet(seededRandom(seed), settings);
     await Promise.all([1, 2, 3].map(() => fleet.deploy({ bootstrapExpect: 3 })));
     void fleet.keepWriting();
     return fleet;
