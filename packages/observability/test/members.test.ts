@@ -79,8 +79,16 @@ it('the leader counts the voters of each zone, and reports a zone that has too m
   await after(71_000);
   await fleet.grow('c');
   await after(1_000);
-  const series = (await valuesOf(registry, 'zone_voters')).map(({ labels, value }) => [labels.node, labels.member_zone, value]);
-  expect(series).toEqual([['i1', 'a', 2], ['i1', 'b', 1], ['i1', 'c', 0]]);
+  const series = (await valuesOf(registry, 'zone_voters')).map(({ labels, value }) => [
+    labels.node,
+    labels.member_zone,
+    value,
+  ]);
+  expect(series).toEqual([
+    ['i1', 'a', 2],
+    ['i1', 'b', 1],
+    ['i1', 'c', 0],
+  ]);
   const checks = (await valuesOf(registry, 'health_status')).filter(({ labels }) => labels.check === 'zones');
   expect(checks).toMatchObject([{ value: 1, labels: { node: 'i1' } }]);
 });

@@ -10,7 +10,12 @@ it('the fleets of the tests in virtual time have the settings of the guide', asy
   const given = new Function(names, `return ${source}`)('a', '10.0.0.1', 'http://etcd:2379', '', '', {});
   const { config } = await loadConfig({ node_id: 'a', discovery: given.discovery, ...given.config }, { env: {} });
   const { discovery, autopilot } = config;
-  expect(Object.keys(given.config.autopilot)).toEqual(['max_voters', 'min_quorum', 'dead_server_cleanup', 'auto_remove_after']);
+  expect(Object.keys(given.config.autopilot)).toEqual([
+    'max_voters',
+    'min_quorum',
+    'dead_server_cleanup',
+    'auto_remove_after',
+  ]);
   expect(ofSmallFleet).toEqual({
     leaveOnStop: discovery.leave_on_stop,
     removeUnlistedAfterMs: discovery.remove_unlisted_after,
@@ -20,7 +25,10 @@ it('the fleets of the tests in virtual time have the settings of the guide', asy
     autoRemoveAfterMs: autopilot.auto_remove_after,
   });
   const guide = readFileSync(new URL('../../../docs/guides/replaced-instances.md', import.meta.url), 'utf8');
-  for (const [size, { maxVoters, minQuorum = 3 }] of Object.entries({ 'three or four': ofSmallFleet, 'five or more': ofGuide })) {
+  for (const [size, { maxVoters, minQuorum = 3 }] of Object.entries({
+    'three or four': ofSmallFleet,
+    'five or more': ofGuide,
+  })) {
     expect(guide).toContain(`| ${size} | \`max_voters: ${maxVoters}, min_quorum: ${minQuorum}\` |`);
   }
 });

@@ -15,7 +15,11 @@ import { joinCluster } from '@raft/node';
 const options = JSON.parse(process.argv[2]);
 const cluster = await joinCluster({ ...options, dir: options.id });
 console.log('joined');
-process.on('SIGUSR2', async () => console.log('has', JSON.stringify(await cluster.kv.keys({ prefix: 'w/', limit: 100_000 }))));
+process.on('SIGUSR2', async () => {
+  const keys = [];
+  for await (const { key } of cluster.kv.scan({ prefix: 'w/' })) keys.push(key);
+  console.log('has', JSON.stringify(keys));
+});
 if (options.id === 'a1') {
   for (const [id, port] of JSON.parse(process.env.LATER)) await cluster.addNode(id, '127.0.0.1', port, { timeoutMs: 120_000 });
 }

@@ -94,13 +94,16 @@ it.each([
 it.each([
   [3, true],
   [5, false],
-])('three instances allow %i voters, and lose a zone during a deploy: the fleet survives: %s', async (most, survives) => {
-  await using fleet = await ZonedFleet.in('abc', most === 3 ? ofSmallFleet : ofGuide);
-  await fleet.grow('a');
-  await after(30_000);
-  await fleet.loseZone('a');
-  expect(await writes(fleet)).toBe(survives);
-});
+])(
+  'three instances allow %i voters, and lose a zone during a deploy: the fleet survives: %s',
+  async (most, survives) => {
+    await using fleet = await ZonedFleet.in('abc', most === 3 ? ofSmallFleet : ofGuide);
+    await fleet.grow('a');
+    await after(30_000);
+    await fleet.loseZone('a');
+    expect(await writes(fleet)).toBe(survives);
+  },
+);
 
 it('the restored instance of the guide serves, although the registry lists a lost one with the lowest UUID', async () => {
   const [, id] = /raft restore .*--id (\S+)/.exec(guide);
