@@ -20,6 +20,15 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
         'Do not restart another voter until this one is back.',
       ],
     },
+    'one-zone-has-too-many-voters': {
+      title: 'One zone has too many voters',
+      steps: [
+        'The cluster works, but it stops if the named zone is lost. Compare the zones in the table of members.',
+        'With `autopilot.max_voters`, start a member in a zone with fewer voters. It gets a vote after about a minute.',
+        'With fixed voters, replace a voter of the named zone by a member in another zone.',
+        'You need three zones, and three or five voters. With two zones, add a voter at a third site.',
+      ],
+    },
     'members-differ': {
       title: 'Members differ',
       steps: [

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { Fragment, h } from 'preact';
 import { expect, it } from 'vitest';
-import { runbookOfCheck, runbookOfSlowness } from '../../../packages/admin-http/src/cluster/findings.js';
+import { runbookOfBuiltIn, runbookOfCheck } from '../../../packages/admin-http/src/cluster/findings.js';
 import { reportsOf } from '../../../packages/admin-http/test/support/reports.js';
 import { escapeAllText } from '../src/escaping.js';
 import { excessOf, findingOn, lagOf, ownFindingsOf, slowRoundTripOf } from '../src/member/measures.js';
@@ -23,7 +23,7 @@ it('every section of the runbook is in the manual', () => {
 });
 
 it('every section that a finding links to is in the runbook', () => {
-  const anchors = Object.values({ ...runbookOfCheck, ...runbookOfSlowness });
+  const anchors = Object.values({ ...runbookOfCheck, ...runbookOfBuiltIn });
   expect([...sections.keys()]).toEqual(expect.arrayContaining(anchors));
 });
 

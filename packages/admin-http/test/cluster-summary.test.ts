@@ -197,6 +197,7 @@ describe('a finding', () => {
     ['state-machine', 'writes-are-slow'],
     ['overload', 'writes-are-slow'],
     ['snapshots', 'snapshots-fail'],
+    ['zones', 'one-zone-has-too-many-voters'],
     ['raft-node', null],
     ['own-check', null],
   ])('of the check %s has the runbook %s', (name, runbook) => {

@@ -24,6 +24,16 @@ it('config may be a URL and overrides the options, and variables override both',
   expect(cluster.clusterId).toBe('from-variable');
 });
 
+it('joinCluster gives its zone to the member', async () => {
+  await using cluster = await joinHere({ dir: newFolder(), zone: 'eu-west-1a', config: quiet });
+  expect((await cluster.clusterInfo()).nodes).toMatchObject([{ zone: 'eu-west-1a' }]);
+});
+
+it.each(['', 1, 'eu west', 'z'.repeat(129)])('joinCluster rejects the zone %j', async (zone) => {
+  const rejection = { code: 'RAFT_INVALID_CONFIG', message: expect.stringContaining('zone') };
+  await expect(joinHere({ dir: newFolder(), zone })).rejects.toMatchObject(rejection);
+});
+
 it('joinCluster rejects the id option if neither peers nor discovery is given', async () => {
   await expect(joinHere({ dir: newFolder(), id: 'a' })).rejects.toThrow('neither peers nor discovery');
 });

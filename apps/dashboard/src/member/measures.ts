@@ -4,8 +4,8 @@ import { bytes, counted, duration, number, unknown } from '../format.js';
 
 type Check = MemberView['checks'][number];
 
-/** These checks fail on a member that is well when another one is down. */
-const checksOfOthers = ['quorum', 'raft-node', 'transport'];
+/** These checks can fail on a member that is well, because of the other members. */
+const checksOfOthers = ['quorum', 'raft-node', 'transport', 'zones'];
 
 /** The check that judges each figure. */
 const checkOfFigure: Readonly<Record<string, string>> = {

@@ -30,6 +30,7 @@ export function MemberPage({ id }: { readonly id: string }): VNode {
     State: <Badge tone={toneOf(member, view)}>{isStale ? `was ${state}` : state}</Badge>,
     Role: member.role ?? 'unknown',
     Suffrage: member.waitsForVacancy ? 'learner, waiting at the limit of voters' : member.suffrage,
+    ...(member.zone !== undefined && { Zone: member.zone }),
     Lag: <Figure member={member} name="Lag" value={lagOf(member)} />,
     'Last contact': isStale ? 'unknown' : contactOf(member),
     Versions: versionsOf(member),

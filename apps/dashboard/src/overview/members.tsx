@@ -1,25 +1,36 @@
 import type { MemberView } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useConsole } from '../context.js';
-import { duration, memberLink } from '../format.js';
+import { duration, memberLink, unknown } from '../format.js';
 import { Figure } from '../member/figure.js';
 import { contactOf, lagOf, ownFindingsOf, reportedBy, versionsOf } from '../member/measures.js';
 import { Badge, Table, toneOf } from '../parts.js';
 
-const known = ['Member', 'State', 'Role', 'Suffrage', 'Lag', 'Last contact', 'Versions'];
 const reported = ['Snapshot', 'Disk free', 'Mean write', 'Sync p99', 'Loop p99'];
 
 export function Members(): VNode {
+  const { members } = useConsole().view;
+  const hasZones = members.some(({ zone }) => zone !== undefined);
+  const known = [
+    'Member',
+    'State',
+    'Role',
+    'Suffrage',
+    ...(hasZones ? ['Zone'] : []),
+    'Lag',
+    'Last contact',
+    'Versions',
+  ];
   return (
     <Table label="Table of members" head={[...known, ...reported]} empty="This node knows no members.">
-      {useConsole().view.members.map((member) => (
-        <Row key={member.id} member={member} />
+      {members.map((member) => (
+        <Row key={member.id} member={member} hasZones={hasZones} />
       ))}
     </Table>
   );
 }
 
-function Row({ member }: { readonly member: MemberView }): VNode {
+function Row({ member, hasZones }: { readonly member: MemberView; readonly hasZones: boolean }): VNode {
   const { id, state, role, suffrage, address, port, reportAgeMs, metadata = {} } = member;
   const { isStale, view } = useConsole();
   const values = reportedBy(member);
@@ -48,6 +59,7 @@ function Row({ member }: { readonly member: MemberView }): VNode {
       </td>
       <td>{role === 'leader' ? <strong>leader</strong> : (role ?? 'unknown')}</td>
       <td>{suffrage}</td>
+      {hasZones && <td>{member.zone ?? unknown}</td>}
       <td>
         <Figure member={member} name="Lag" value={lagOf(member)} />
       </td>

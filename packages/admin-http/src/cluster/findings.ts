@@ -19,14 +19,15 @@ export const runbookOfCheck: Readonly<Record<string, string>> = {
 };
 
 /** A program may have checks of its own with these names, which the runbook does not explain. */
-export const runbookOfSlowness: Readonly<Record<string, string>> = {
+export const runbookOfBuiltIn: Readonly<Record<string, string>> = {
   'state-machine': writesAreSlow,
   overload: writesAreSlow,
   snapshots: 'snapshots-fail',
+  zones: 'one-zone-has-too-many-voters',
 };
 
 /** The messages of these checks have a member's own figures, so they differ although the finding is the same. */
-const checksWithFigures = ['storage', 'event-loop', 'disk-space', 'memory', ...Object.keys(runbookOfSlowness)];
+const checksWithFigures = ['storage', 'event-loop', 'disk-space', 'memory', 'state-machine', 'overload', 'snapshots'];
 
 const unsynced: ClusterProblem = {
   message: 'writes do not wait for the disk: a power cut can lose acknowledged ones',
@@ -91,5 +92,5 @@ function runbookOf({ name, level, isCustom }: HealthCheck, report: MemberReport)
   // Only the delay of an unhealthy event loop is long enough for an election.
   if (name === 'event-loop' && level === 'degraded') return writesAreSlow;
   if (name === 'replication-lag' && hasUnapplied(report)) return writesAreSlow;
-  return runbookOfCheck[name] ?? (isCustom ? undefined : runbookOfSlowness[name]) ?? null;
+  return runbookOfCheck[name] ?? (isCustom ? undefined : runbookOfBuiltIn[name]) ?? null;
 }

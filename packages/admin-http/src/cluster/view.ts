@@ -93,9 +93,12 @@ function memberOf(info: NodeInfo, answer: Answer | undefined, evidence: Evidence
   const isAvailable = leading === undefined ? state !== 'unreachable' : hasContact(leading, id);
   // A new leader's count starts at its election, so an older sign of life is the better measure.
   const silences = [reportAgeMs, measured?.matchIndex === 0 ? null : measured?.lastContactMs].filter(isNumber);
+  // A node that has started since a member went down has never heard that member's zone.
+  const zone = info.zone ?? measured?.zone;
   const lostForMs = lossOf(own, id)?.forMs;
   return {
     ...info,
+    ...(zone !== undefined && { zone }),
     state,
     ...why,
     // A member that calls itself leader without a quorum is about to step down.

@@ -82,11 +82,18 @@ function machinesOn({ machines }: MemberRow): string | undefined {
   return versions.join(',') || 'none';
 }
 
-/** Adds the last column of a cluster that has state machines of its own. */
+/** Adds a column for a cluster that has state machines of its own. */
 function withMachines(view: View<MemberRow>, { machines }: Survey, isWide: boolean): View<MemberRow> {
   if (machines === undefined) return view;
   const part = isWide ? 'wide' : 'columns';
   return { ...view, [part]: { ...view[part], machines: machinesOn } };
+}
+
+/** Adds a column if any member has a zone. It comes last, so that the others keep their places. */
+function withZones(view: View<MemberRow>, { rows }: Survey, isWide: boolean): View<MemberRow> {
+  if (rows.every(({ zone }) => zone === undefined)) return view;
+  const part = isWide ? 'wide' : 'columns';
+  return { ...view, [part]: { ...view[part], zone: ({ zone }: MemberRow) => zone } };
 }
 
 function machineLine({ name, version, latestVersion, heldBackBy }: MachineInfo): string {
@@ -168,7 +175,8 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
             io.noteLine(note);
           }
           const isWide = invocation.print.format === 'wide';
-          invocation.print.rows('members', rows, withMachines(viewOf(cluster, isWide), cluster, isWide));
+          const view = withMachines(viewOf(cluster, isWide), cluster, isWide);
+          invocation.print.rows('members', rows, withZones(view, cluster, isWide));
           if (rows.some(({ own, status, state }) => own === null && status === null && state === undefined)) {
             io.noteLine(
               'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint',
@@ -184,7 +192,9 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(async (_, command: Command) => {
         const invocation = Invocation.of(command, io);
-        invocation.print.rows('members', (await survey(invocation)).rows, memberView);
+        const cluster = await survey(invocation);
+        const isWide = invocation.print.format === 'wide';
+        invocation.print.rows('members', cluster.rows, withZones(memberView, cluster, isWide));
         return ExitCode.healthy;
       }),
     );

@@ -1,0 +1,53 @@
+import { adminServer } from '@raft/admin-http';
+import { RaftNode } from '@raft/core';
+import { KvStateMachine } from '@raft/kv';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { TestCluster } from '../../../tooling/vitest/test-cluster.ts';
+import { raft } from './support/shell.js';
+
+async function clusterIn(zones: Record<string, string>) {
+  const cluster = await new TestCluster((place) => ({
+    node: new RaftNode({ ...place, zone: zones[place.nodeId], stateMachine: new KvStateMachine() }),
+  })).start(['a', 'b', 'c']);
+  const { node } = cluster.follower;
+  const server = adminServer(node, { port: 0 });
+  await server.start();
+  onTestFinished(() => server.stop({ timeoutMs: 0 }).then(cluster.stop));
+  return { node, run: (...words) => raft(['--endpoint', server.url, ...words]) };
+}
+
+const lastColumn = ({ out }) =>
+  out
+    .trim()
+    .split('\n')
+    .map((line) => line.trim().split(/ +/).at(-1));
+
+it('status and members end with the zones, if any member has one', async () => {
+  const { run } = await clusterIn({ a: 'north', b: 'south' });
+  for (const words of [['status'], ['members'], ['status', '-o', 'wide']]) {
+    await expect
+      .poll(() => run(...words).then(lastColumn), { timeout: 30_000 })
+      .toEqual(['ZONE', 'north', 'south', '-']);
+  }
+});
+
+it('status has no such column without zones', async () => {
+  const { run } = await clusterIn({});
+  expect(lastColumn(await run('status'))[0]).toBe('LAG');
+});
+
+it('status names a zone with too many voters, and keeps its exit code', async () => {
+  const { node, run } = await clusterIn({ a: 'north', b: 'north', c: 'south' });
+  // The check is degraded only after a minute.
+  const degrade = (check) => (check.name === 'zones' ? { ...check, level: 'degraded' } : check);
+  const memberReport = node.memberReport.bind(node);
+  vi.spyOn(node, 'memberReport').mockImplementation(async (id) => {
+    const report = await memberReport(id);
+    return { ...report, health: { ...report.health, checks: report.health.checks.map(degrade) } };
+  });
+  const finding =
+    /losing zone north would lose the quorum: it has 2 of the 3 voters \(a, b\).*#one-zone-has-too-many-voters/;
+  await expect
+    .poll(() => run('status'), { timeout: 30_000 })
+    .toMatchObject({ code: 0, notes: expect.stringMatching(finding) });
+});
