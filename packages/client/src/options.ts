@@ -76,7 +76,10 @@ export function settingsOf(options: ConnectOptions): Settings {
   if (!Array.isArray(list) || list.length === 0) {
     throw invalidConfig("endpoints must list the admin API of at least one node, as in ['10.0.0.1:8080']");
   }
-  const endpoints = [...new Set(list.map((one) => endpointUrl(String(one).trim(), tls !== undefined)))];
+  const urlOf = (one: unknown): string => endpointUrl(String(one).trim(), tls !== undefined);
+  // An endpoint with an `@` is checked first, because a comma in its password has split it in two.
+  for (const one of list) if (String(one).includes('@')) urlOf(one);
+  const endpoints = [...new Set(list.map(urlOf))];
   if (tls !== undefined && !endpoints.some((url) => url.startsWith('https:'))) {
     throw invalidConfig('tls is set, but no endpoint uses it: write them with https://, or as host:port');
   }
@@ -123,8 +126,10 @@ function endpointUrl(text: string, usesTls: boolean): string {
   const url = normalUrl(text.includes('://') ? text : `${usesTls ? 'https' : 'http'}://${withPort(text)}`);
   // URL would read a bare port number as an IPv4 address.
   if (url !== null && !/^\d*$/.test(text)) return url;
-  const what = text.includes('@') ? 'an endpoint cannot contain credentials: set token' : `the endpoint '${text}'`;
-  throw invalidConfig(text.includes('@') ? what : `${what} must be host:port, or an http or https URL`);
+  if (text.includes('@')) throw invalidConfig('an endpoint cannot contain credentials: set token');
+  // A query may hold a token.
+  const shown = text.replace(/(?<=[?#]).+/s, '…');
+  throw invalidConfig(`the endpoint '${shown}' must be host:port, or an http or https URL`);
 }
 
 function withPort(text: string): string {

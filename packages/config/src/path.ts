@@ -12,6 +12,12 @@ export function pathText(path: Path): string {
 /** A key for a message. It is cut where a missing space may have joined it to its value, which may be a secret. */
 export const printableKey = (name: string): string => name.replace(/(?<=^.{64}|[:= ]).+/s, '…');
 
+/**
+ * Whether a name consists of words, as keys do. A comma, a colon or a line break turns a part of an unquoted secret into
+ * a key, and such a part must not be shown.
+ */
+export const isWords = (name: string): boolean => /^(?:[a-z_.-]+|[a-z]+(?:[A-Z][a-z]+)+|[A-Z_]+)(?:[:= ]|$)/.test(name);
+
 /** The key that contains `path`. A list counts as one value. */
 export function keyOf(path: Path): string[] {
   const item = path.findIndex((part) => typeof part === 'number');

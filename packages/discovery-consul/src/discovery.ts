@@ -1,4 +1,4 @@
-import { type DiscoveredNode, type Discovery, type Logger, toLogger } from '@raft/core';
+import { type DiscoveredNode, type Discovery, type Logger, RaftError, toLogger } from '@raft/core';
 import {
   pause,
   RegistrationKeeper,
@@ -17,6 +17,11 @@ import { ConsulRegistrar } from './registrar.js';
 export function consulDiscovery(options: ConsulDiscoveryOptions = {}): Discovery {
   const { url = 'http://127.0.0.1:8500', serviceName = 'raft', refreshIntervalMs = 30_000 } = options;
   const urls = [url].flat();
+  // The error of `new URL` would hold the whole text, with any password.
+  if (!urls.every((one) => URL.canParse(one))) {
+    const problem = 'url must be a URL such as http://127.0.0.1:8500, with / ? # percent-encoded in a password';
+    throw new RaftError('RAFT_INVALID_CONFIG', `invalid Consul options: ${problem}`);
+  }
   const name = `Consul at ${urls.map((one) => new URL(one).host).join(', ')}${viaProxy(...urls)}`;
   const where = `the service '${serviceName}' of ${name}`;
   const removal =

@@ -17,7 +17,7 @@ import { EtcdRegistrar } from './registrar.js';
 export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
   // gRPC would take a user and a password in a URL for a part of the host's name, and quote them in its errors.
   const endpoints = (options.endpoints ?? ['http://127.0.0.1:2379']).map((url) =>
-    url.replace(/^(https?:\/\/).*@/, '$1'),
+    url.replace(/^(https?:\/\/)?.*@/s, '$1'),
   );
   const name = `etcd at ${endpoints.join(', ')}${viaProxy(...endpoints.map(etcdUrl))}`;
   const where = `the prefix ${options.prefix ?? defaultPrefix} of ${name}`;

@@ -8,7 +8,7 @@ import type { Body } from './grpc/body.js';
 import { Call } from './grpc/call.js';
 import { CallLimit, deadlineExceeded, timeoutMsOf } from './grpc/call-limit.js';
 import { GrpcChannel } from './grpc/channel.js';
-import { GrpcError, Status } from './grpc/status.js';
+import { GrpcError, grpcOverheadBytes, Status } from './grpc/status.js';
 import { type Exchange, Http2Exchange, type Page, sendPage } from './http/exchange.js';
 import { errorPage, GatewayChannel } from './http/gateway.js';
 import { type CallCounts, Metrics } from './http/metrics.js';
@@ -26,8 +26,6 @@ import { maintenanceMethods } from './services/maintenance.js';
 import { type Context, callCost, type Method, pathOf, type UnaryMethod } from './services/method.js';
 import { watchMethods } from './watch/stream.js';
 
-/** etcd reads this much beyond its request limit, to be able to answer `request is too large`. */
-const grpcOverheadBytes = 512 * 1024;
 /** After this many seconds without a leader, calls that require one fail. An election is over sooner. */
 const leaderlessSeconds = 3;
 

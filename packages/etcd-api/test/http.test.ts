@@ -60,7 +60,9 @@ describe('HTTP/1.1', () => {
     expect([page.status, await kv.get('page')]).toEqual([403, null]);
     const errorOf = async (path, body) => (await post(url, path, body)).body.error;
     expect(await errorOf('kv/put', `{"key":"YQ==","value":"${'A'.repeat(2.2 * MiB + 0.8)}"}`)).toContain('too large');
-    expect(await errorOf('kv/put', `{"key":"${'A'.repeat(3 * MiB)}`)).toContain('larger than max');
+    expect(await errorOf('kv/put', `{"key":"${'A'.repeat(3 * MiB)}`)).toMatch(
+      /larger than max.*a write may have 1572864 bytes.*etcd_api\.max_request_size/,
+    );
     expect(await errorOf('kv/txn', `{"compare":[${'{},'.repeat(150_000)}{}]}`)).toContain('too many operations');
     expect(await errorOf('kv/txn', `{"success":${'['.repeat(50_000)}${']'.repeat(50_000)}}`)).toContain('not valid');
     expect(await errorOf('watch', '{"create_request":3}')).toMatchObject({ grpc_code: 3, http_code: 400 });

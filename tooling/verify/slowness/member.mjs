@@ -7,16 +7,16 @@ import { serve } from '../../processes/serve.mjs';
 
 /** @type {import('@raft/node').JoinedCluster & import('@raft/node').WithMachines<{ shop: URL }>} */
 let cluster;
-const disk = { delayMs: 0, syncs: 0 };
+const disk = { delayMs: 0, syncs: 0, every: 1 };
 let linkDelayMs = 0;
 
-/** A store whose next `disk.syncs` synced writes are slow. */
+/** A store on which one in `disk.every` of the next `disk.syncs` synced writes is slow. */
 function slowStorage() {
   const storage = memoryStorage();
   const [set, batch] = [storage.set.bind(storage), storage.batch.bind(storage)];
   /** @param {{ sync?: boolean } | undefined} options */
   const sync = async (options) => {
-    if (options?.sync !== false && disk.syncs-- > 0) await sleep(disk.delayMs);
+    if (options?.sync !== false && disk.syncs-- > 0 && disk.syncs % disk.every === 0) await sleep(disk.delayMs);
   };
   storage.set = (key, value, options) => set(key, value, options).then(() => sync(options));
   storage.batch = (operations, options) => batch(operations, options).then(() => sync(options));
@@ -43,6 +43,9 @@ async function repeat(call, pauseMs) {
   for (;;) await Promise.allSettled([call(), sleep(pauseMs)]);
 }
 
+/** @param {number} ms */
+const block = (ms) => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
 export const methods = {
   /** @param {import('../../processes/cluster.mjs').MemberPlan & { staged?: 'disk' | 'link' }} plan */
   async start({ id, peers, folder, port, adminPort, etcdPort: sparePort, staged }) {
@@ -62,7 +65,10 @@ export const methods = {
   stop: () => cluster.stop(),
   write: () => void repeat(() => cluster.kv.set('key', Date.now()), 100),
   /** @param {number} delayMs @param {number} syncs */
-  slowDisk: (delayMs, syncs) => void Object.assign(disk, { delayMs, syncs }),
+  slowDisk: (delayMs, syncs, every = 1) => void Object.assign(disk, { delayMs, syncs, every }),
+  block,
+  /** @param {number} ms */
+  blockRepeatedly: (ms) => void repeat(() => sleep(2).then(() => block(ms)), 0),
   /** @param {number} delayMs */
   slowLink(delayMs) {
     linkDelayMs = delayMs;

@@ -15,20 +15,23 @@ import { situations } from '../slowness/situations.mjs';
 const cli = join(root, 'packages/cli/dist/cli.js');
 const logs = join(root, '.cache/slowness');
 /** Health checks and round trips are repeated every 10 s, and a finding can need a second round. */
-const settleMs = 22_000;
+const defaultSettleMs = 22_000;
 
-/** The lines of `raft health` and `raft check network` that blame something. @param {string[]} raft */
+/** The lines of `raft health` and `raft check network` that blame something, and the exit code of the former. @param {string[]} raft */
 async function findingsOf(raft) {
   const run = async (/** @type {string[]} */ ...words) => {
     const { code, output } = await runCaptured({ file: process.execPath, args: [...raft, ...words] });
-    if (code !== 0 && code !== 2) return [`raft ${words.join(' ')} exited with ${code}: ${output}`];
-    return output.split('\n').filter((line) => /^(on |FAIL|all links)|Next: /.test(line));
+    if (code !== 0 && code !== 2) return { code, lines: [`raft ${words.join(' ')} exited with ${code}: ${output}`] };
+    return { code, lines: output.split('\n').filter((line) => /^(on |FAIL|all links)|Next: /.test(line)) };
   };
-  return [...(await run('health')), ...(await run('check', 'network'))];
+  const { code, lines } = await run('health');
+  return { code, findings: [...lines, ...(await run('check', 'network')).lines] };
 }
 
 /** @param {import('../slowness/situations.mjs').Situation} situation @param {number} log */
-async function drill({ staged, isIdle = false, movesLeader = false, begin, blames }, log) {
+async function drill(situation, log) {
+  const { staged, isIdle = false, movesLeader = false, settleMs = defaultSettleMs } = situation;
+  const { begin, blames, allows, exitCode } = situation;
   /** @type {import('../slowness/situations.mjs').Stage['cluster']} */
   const cluster = await Cluster.start(new URL('../slowness/member.mjs', import.meta.url), {
     settings: { staged },
@@ -50,11 +53,13 @@ async function drill({ staged, isIdle = false, movesLeader = false, begin, blame
     if (!isIdle) for (const id of cluster.ids) await cluster.member(id).call('write');
     await begin(stage);
     await sleep(settleMs);
-    const findings = await findingsOf(raft);
+    const { code, findings } = await findingsOf(raft);
+    const judged = findings.filter((line) => !allows?.test(line));
     const cause = blames?.(stage);
-    const isRight = cause ? findings.length > 0 && findings.every((line) => cause.test(line)) : findings.length === 0;
+    const isRight = cause ? judged.length > 0 && judged.every((line) => cause.test(line)) : judged.length === 0;
     const keptLeader = (await cluster.leader()) === leader;
-    return { passed: isRight && (keptLeader || movesLeader), leader, follower: follower.id, keptLeader, findings };
+    const passed = isRight && (keptLeader || movesLeader) && code === (exitCode ?? code);
+    return { passed, leader, follower: follower.id, keptLeader, code, findings };
   } finally {
     await cluster.stop();
   }

@@ -34,7 +34,10 @@ export function integerOf(name: string, text: string | undefined, least: number)
 export async function bodyOf(request: Request, response: Response, maxBytes: number): Promise<unknown> {
   const body = await readJson(nodeRequest(request, response), { maxBytes }).catch((error: unknown) => {
     const { code, message, details } = RaftError.from(error);
-    if (code === 'RAFT_COMMAND_TOO_LARGE') throw new HttpProblem('BODY_TOO_LARGE', message);
+    if (code === 'RAFT_COMMAND_TOO_LARGE') {
+      const next = 'send a smaller body, or raise http.maxBodyBytes';
+      throw new HttpProblem('BODY_TOO_LARGE', `the body has more than ${maxBytes} bytes; ${next}`);
+    }
     if (details.reason === 'number' || details.reason === 'depth') throw new RaftError('RAFT_INVALID_COMMAND', message);
     throw new HttpProblem('BAD_JSON', message);
   });

@@ -1,10 +1,10 @@
-import { isTree, keyOf, type Path, pathText, printableKey, valueAt } from '../path.js';
+import { isTree, isWords, keyOf, type Path, pathText, printableKey, valueAt } from '../path.js';
 import type { ConfigProblem } from '../problems.js';
-import { catalog, catalogKey } from '../schema/catalog.js';
+import { catalog, catalogKey, isInSecret } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import { nearestKey } from '../schema/nearest.js';
 import type { Finding, Origin } from '../sources/layer.js';
-import { withoutCredentials } from '../values/secret.js';
+import { mayHavePassword, withoutCredentials } from '../values/secret.js';
 import type { Rule } from './rule.js';
 
 const longestValue = 60;
@@ -39,7 +39,8 @@ export function unknownKey(place: Place, given: unknown): ConfigProblem {
   const name = String(place.path.at(-1));
   const nearest = nearestKey(pathText([...parent, name.replace(/[:=\s].*/s, '')]));
   // `{ api_key: abc,def }` and `tokens: [{ abc: admin }]` turn a secret, or a part of it, into a key.
-  const mayBeSecret = isInSecret(parent) || (given === null && groupsWithSecrets.has(pathText(parent)));
+  const mayBeSecret =
+    isInSecret(parent) || (groupsWithSecrets.has(pathText(parent)) && (given === null || !isWords(name)));
   const path = mayBeSecret && nearest === null ? [...parent, '…'] : place.path;
   const hints = [
     nearest !== null && `did you mean ${nearest}?`,
@@ -78,8 +79,6 @@ function problem(place: Place, value: string | null, rule: string, sentence: str
 const withVisibleCharacters = (text: string): string =>
   text.replace(/[\p{Cc}\p{Cf}\u00a0]/gu, (one) => `\\u${one.codePointAt(0)!.toString(16).padStart(4, '0')}`);
 
-const isInSecret = (path: Path): boolean => catalogKey(pathText(keyOf(path)))?.type.secret === true;
-
 /** A value as it was written; null if it is a secret, or may contain one. */
 function shown(path: Path, value: unknown): string | null {
   const key = catalogKey(pathText(keyOf(path)));
@@ -90,7 +89,9 @@ function shown(path: Path, value: unknown): string | null {
   if (typeof value !== 'string') return String(value);
   // A line that lacks the space after its colon becomes the value of the line above.
   if (key === undefined || soundsSecret.test(value) || value.includes('\n')) return null;
-  const text = withoutCredentials(JSON.stringify(value));
+  const masked = withoutCredentials(value);
+  if (masked === value && mayHavePassword(value)) return null;
+  const text = JSON.stringify(masked);
   return text.length > longestValue ? `${text.slice(0, longestValue)}…` : text;
 }
 

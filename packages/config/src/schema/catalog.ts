@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { keyOf, type Path, pathText } from '../path.js';
 import { configSchema } from './config.js';
 import { aboutGroup, type KeyInfo, keyInfoOf } from './key.js';
 
@@ -31,6 +32,9 @@ export function catalogKey(path: string): CatalogKey | undefined {
   return keysByPath.get(path.replace(/\[\d+\]/g, '[]'));
 }
 
+/** Whether `path` leads to a secret, or into a list that holds secrets. */
+export const isInSecret = (path: Path): boolean => catalogKey(pathText(keyOf(path)))?.type.secret === true;
+
 /** Whether a reload applies a new value of the key. */
 export const isLive = (path: string): boolean => catalogKey(path)?.live ?? false;
 
@@ -38,6 +42,11 @@ export const isGroup = (path: string): boolean => groupPaths.has(path);
 
 /** The paths of all keys, except those of list items. */
 export const keyPaths: readonly string[] = [...keysByPath.keys()].filter((path) => !path.includes('[]'));
+
+const names = new Set(['consensus', 'extensions', ...[...keysByPath.keys()].flatMap((path) => path.split(/\W+/))]);
+
+/** Whether any key or group has this name. */
+export const isKnownName = (name: string): boolean => names.has(name);
 
 /** Whether `name` is a key or group directly below `consensus:`. */
 export const isTopLevelName = (name: string): boolean => Object.hasOwn(configSchema.shape, name);

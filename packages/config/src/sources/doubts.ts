@@ -1,6 +1,6 @@
 import type { KeyInfo } from '../schema/key.js';
 import { parseDuration } from '../values/duration.js';
-import { withoutCredentials } from '../values/secret.js';
+import { isSecretsVariable, withoutCredentials } from '../values/secret.js';
 import { isQuoted } from '../values/text.js';
 import type { Environment } from './expand.js';
 import type { Finding } from './layer.js';
@@ -19,7 +19,7 @@ export function variableDoubt(text: string, { secret }: KeyInfo['type'], environ
   // A password may contain `$`, and what follows must not be shown.
   const isName = isSet || /^[A-Z_]*(KEY|TOKEN|SECRET|PASSWORD|DSN|URL)$/.test(name);
   if (secret && whole !== text && !isName) return undefined;
-  const shown = secret && !isName ? 'NAME' : name;
+  const shown = secret && !isSecretsVariable(name, whole!, text) ? 'NAME' : name;
   return { found: 'is taken as literal text', must: `use \${${shown}} if the environment variable is meant` };
 }
 

@@ -1,4 +1,5 @@
 import { limits } from '../syntax/limits.js';
+import { isSecretsVariable } from '../values/secret.js';
 
 /** Environment variables, as in `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -15,7 +16,16 @@ interface Variable {
 
 type Part = string | Variable;
 
-class Missing extends Error {}
+class Missing extends Error {
+  constructor(
+    message: string,
+    readonly variable?: string,
+  ) {
+    super(message);
+  }
+}
+
+const escaping = '(for the characters themselves write $${)';
 
 /** Returns the value of a variable. */
 type Lookup = (name: string) => string | undefined;
@@ -27,14 +37,17 @@ export const hasVariables = (text: string): boolean => text.includes('${');
 
 /**
  * Replaces `${NAME}`, `${NAME:-default}` and `${NAME-default}`. A default may contain variables; a variable's value is
- * not expanded again.
+ * not expanded again. With `isSecret`, the result quotes no part of `text`.
  */
-export function expand(text: string, lookUp: Lookup): Expansion {
+export function expand(text: string, lookUp: Lookup, isSecret = false): Expansion {
   try {
     return { text: filledIn(partsOf((text.match(tokens) ?? []).reverse(), 0), lookUp) };
   } catch (error) {
-    if (error instanceof Missing) return { missing: error.message };
-    throw error;
+    if (!(error instanceof Missing)) throw error;
+    const { variable, message } = error;
+    if (!isSecret || variable === undefined || isSecretsVariable(variable, `\${${variable}}`, text))
+      return { missing: message };
+    return { missing: `a value for the environment variable that it names after \${ ${escaping}` };
   }
 }
 
@@ -45,11 +58,11 @@ function partsOf(rest: string[], depth: number): Part[] {
   const parts: Part[] = [];
   for (let token = rest.pop(); token !== undefined; token = rest.pop()) {
     if (token === '}' && isDefault) return parts;
-    if (token === '${') throw new Missing('the name of a variable after ${ (for the characters themselves write $${)');
+    if (token === '${') throw new Missing(`the name of a variable after \${ ${escaping}`);
     if (token === '$${') parts.push('${');
     else parts.push(token.startsWith('${') ? variableOf(token, rest, depth) : token);
   }
-  if (isDefault) throw new Missing('a } that closes the ${');
+  if (isDefault) throw new Missing(`a } that closes the \${ ${escaping}`);
   return parts;
 }
 
@@ -64,7 +77,7 @@ function filledIn(parts: readonly Part[], lookUp: Lookup): string {
     const value = lookUp(part.name);
     if (value !== undefined && !(part.skipsEmpty && value === '')) return value;
     if (part.fallback !== null) return filledIn(part.fallback, lookUp);
-    throw new Missing(`the environment variable ${part.name}, or a default: \${${part.name}:-default}`);
+    throw new Missing(`the environment variable ${part.name}, or a default: \${${part.name}:-default}`, part.name);
   });
   return texts.join('');
 }

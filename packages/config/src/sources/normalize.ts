@@ -1,14 +1,16 @@
 import { isTree, type Path, pathText, type Tree } from '../path.js';
-import { catalogKey, isGroup } from '../schema/catalog.js';
+import { catalogKey, isGroup, isInSecret } from '../schema/catalog.js';
 import type { KeyInfo } from '../schema/key.js';
 import { limitError, limits, TextError } from '../syntax/limits.js';
 import { parseDocuments } from '../syntax/parse.js';
+import { mayHavePassword, withoutCredentials } from '../values/secret.js';
 import { withoutLineEnds, withoutQuotes } from '../values/text.js';
 import { peerOf, withSplitPorts } from './addresses.js';
 import { type Doubt, doubtsAboutText, lineEndDoubt, unitDoubt, variableDoubt } from './doubts.js';
 import { type Environment, expand, hasVariables } from './expand.js';
 import type { Finding, Layer, Report } from './layer.js';
 import { resolvedPath } from './paths.js';
+import { secretTwin } from './secret-files.js';
 
 type Type = KeyInfo['type'];
 
@@ -26,6 +28,12 @@ export interface Context {
 const sharedKeys: ReadonlySet<string> = new Set(['cluster_id', 'security.cluster_secret']);
 /** It names where the data are, so a line end stays part of it: without one, the node would start empty. */
 const schemaKey = 'storage.postgres.schema';
+
+/** A secret may also be given by mistake in place of its file, or be the password of a URL. */
+function mayBeSecret(text: string, path: Path): boolean {
+  const isOfFile = secretTwin(path.slice(0, -1), String(path.at(-1))) !== undefined && !text.includes('/');
+  return isInSecret(path) || isOfFile || withoutCredentials(text) !== text;
+}
 
 /**
  * Turns the values of one layer from the way people write them into the types of the schema. A value that cannot be
@@ -78,10 +86,11 @@ export class Normalizer {
       return bare;
     };
     if (kind === 'variable') return this.#text(fromVariable(text) ?? '', type, path, kind);
-    const expansion = expand(text, (name) => {
+    const lookUp = (name: string): string | undefined => {
       usedVariables.add(name);
       return fromVariable(Object.hasOwn(environment, name) ? environment[name] : undefined);
-    });
+    };
+    const expansion = expand(text, lookUp, mayBeSecret(text, path));
     if ('text' in expansion) return this.#text(expansion.text, type, path, 'variable');
     return this.#report(path, { must: `have ${expansion.missing}` });
   }
@@ -123,6 +132,10 @@ export class Normalizer {
     // `[::1]:53` is an address.
     if (!text.startsWith('[') || /^\[[\da-f:.]+\]:\d/i.test(text)) {
       const items = text.split(/[,\n]/).map((item) => item.trim());
+      // The parts of a password that was split at its comma would appear in messages as hosts.
+      if (text.includes('@') && items.some((item) => !item.includes('@') && mayHavePassword(item))) {
+        return this.#report(path, { must: 'have no comma in the password of a URL: write it as %2C' });
+      }
       if (items.length > limits.keys) return this.#report(path, limitError('keys', null));
       return this.#list(
         items.filter((item) => item !== ''),

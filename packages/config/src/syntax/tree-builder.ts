@@ -1,6 +1,7 @@
 import type { Alias, Document, Node, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import { loadYaml } from '../on-demand.cjs';
-import { isTree, type Path, printableKey, valueAt } from '../path.js';
+import { isTree, type Path, valueAt } from '../path.js';
+import { isKnownName } from '../schema/catalog.js';
 import { withRestoredVariables } from './clean.js';
 import { limitError, limits, TextError } from './limits.js';
 
@@ -129,7 +130,8 @@ export class TreeBuilder {
       const name = this.#name(key);
       const first = members.get(name);
       if (first !== undefined) {
-        const found = `has the key ${printableKey(name)} twice (first on line ${first.line})`;
+        // Any other name may be a part of a secret that was not quoted.
+        const found = `has ${isKnownName(name) ? `the key ${name}` : 'a key'} twice (first on line ${first.line})`;
         throw new TextError(found, 'have it once: merge the two', line);
       }
       members.set(name, { line, node });

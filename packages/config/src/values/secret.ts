@@ -28,9 +28,24 @@ export class Secret {
   }
 }
 
-/** Masks the user name and password of every URL in `text`. */
+/** Masks the user name and password of every URL in `text`, also if the password has a `/` or a space, or the URL no scheme. */
 export function withoutCredentials(text: string): string {
+  const end = text.lastIndexOf('@');
+  const start = /^(?:[a-z][a-z\d+.-]*:\/\/)?(?=[^/\\:@]*:(?!\/\/|\\|\d+\/))/i.exec(text)?.[0];
+  if (start !== undefined && text.indexOf(':', start.length) < end) return start + mask + text.slice(end);
   return text.replace(/(?<=\/\/)[^/\s]+(?=@)/g, mask);
+}
+
+/** Whether `text` has the password of a URL, or its beginning, which is left if a list was split at a comma in the password. */
+export const mayHavePassword = (text: string): boolean =>
+  withoutCredentials(text) !== text || /:\/\/[^/:[]*:(?!(?:\d+|\$\{\w+(?::?-\d+)?\})(?:[/,\s"']|$))/.test(text);
+
+/**
+ * Whether a message about a secret may name the variable in it. `Zk3${Qp9v}` can be a generated secret, so the reference
+ * must be the whole value, and the name must say what it holds.
+ */
+export function isSecretsVariable(name: string, reference: string, value: string): boolean {
+  return reference === value && /^[A-Z\d_]*(KEYS?|TOKENS?|SECRET|PASSWORD|PASSPHRASE|DSN|URL)(_[A-Z\d_]+)?$/.test(name);
 }
 
 export const isMasked = (secret: Secret): boolean => secret.reveal() === mask;

@@ -70,6 +70,9 @@ const maxNameLength = 64;
 /** Objects that are often passed in place of options, and have none of their content in properties. */
 const notOptions = /^(Array|Uint8Array|Map|Set|Date|RegExp|Promise|AbortSignal|AbortController|URL|URLSearchParams)$/;
 
+/** The options whose value is never shown, even if it is a number. */
+const secretNames = /secret|password|passphrase|^token$|^dsn$/i;
+
 /** What configuration files and environment variables give for a boolean. */
 const booleans: ReadonlyMap<unknown, boolean> = new Map<unknown, boolean>([
   [1, true],
@@ -218,7 +221,8 @@ export class OptionRules {
     const value = options[name];
     const wanted = typeof type === 'function' ? type(value, options) : `a ${type}`;
     if (wanted === undefined) return value;
-    const problem = `was given ${kindOf(value)} as ${name}, which must be ${wanted}`;
+    const given = typeof value === 'number' && secretNames.test(name) ? 'a number' : kindOf(value);
+    const problem = `was given ${given} as ${name}, which must be ${wanted}`;
     const isClear = type === 'boolean' ? booleans.has(value) : type === 'function' && value === false;
     if (!isClear || this.#spec.isStrict) throw this.error(problem, { option: name });
     this.warn(name, problem);

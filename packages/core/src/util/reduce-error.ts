@@ -6,8 +6,9 @@ const codeFields = ['code', 'errno', 'errcode', 'statusCode'] as const;
 /** How many levels of `cause` are copied. There must be a limit, because causes can form a cycle. */
 const maxCauses = 8;
 
-/** Removes the user and the password from every URL in the text. */
-export const withoutCredentials = (text: string): string => text.replace(/\b(https?:\/\/)[^\s/]*@/gi, '$1');
+/** Removes the user and the password from every URL in the text, also if a `/` in the password makes the URL invalid. */
+export const withoutCredentials = (text: string): string =>
+  text.replace(/\b(https?:\/\/)(?:[^\s/:[]*:(?!\d*(?:[/,\s]|$))\S*|[^\s/]*)@/gi, '$1');
 
 /**
  * A copy of another library's error with only its name, message, code, stack and cause. Loggers print every field of an

@@ -31,6 +31,14 @@ export class GrpcError extends Error {
   }
 }
 
-export function messageTooLarge(bytes: number, maxBytes: number): GrpcError {
-  return new GrpcError(Status.resourceExhausted, `grpc: received message larger than max (${bytes} vs. ${maxBytes})`);
+/** etcd reads this much beyond its request limit, to be able to answer `request is too large`. */
+export const grpcOverheadBytes = 512 * 1024;
+
+export const requestSizeAdvice = "split it up, or raise etcd_api.max_request_size ('maxRequestBytes' of the etcd API)";
+
+/** gRPC's text, and then the lower limit that a write must meet. `maxBytes` may be that of the message in JSON. */
+export function messageTooLarge(bytes: number, maxBytes: number, maxMessageBytes = maxBytes): GrpcError {
+  const limit = `a write may have ${maxMessageBytes - grpcOverheadBytes} bytes; ${requestSizeAdvice}`;
+  const message = `grpc: received message larger than max (${bytes} vs. ${maxBytes}): ${limit}`;
+  return new GrpcError(Status.resourceExhausted, message);
 }

@@ -54,7 +54,7 @@ export class GatewayChannel implements CallChannel {
   ) {
     this.#maxMessageBytes = maxMessageBytes;
     // Base64 makes bytes a third longer.
-    this.#splitter = new JsonSplitter(Math.ceil((maxMessageBytes * 4) / 3));
+    this.#splitter = new JsonSplitter(maxMessageBytes);
     [this.#request, this.#response] = [messages.type(route.request), messages.type(route.response)];
     this.#streams = route.streams;
   }

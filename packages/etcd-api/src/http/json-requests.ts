@@ -19,9 +19,12 @@ export class JsonSplitter {
   #isInString = false;
   #isEscaped = false;
   readonly #maxBytes: number;
+  readonly #maxMessageBytes: number;
 
-  constructor(maxBytes: number) {
-    this.#maxBytes = maxBytes;
+  constructor(maxMessageBytes: number) {
+    this.#maxMessageBytes = maxMessageBytes;
+    // Bytes are written in base64.
+    this.#maxBytes = Math.ceil((maxMessageBytes * 4) / 3);
   }
 
   /** Returns the objects that this chunk completes, at most `limit`. */
@@ -54,7 +57,8 @@ export class JsonSplitter {
   #keep(bytes: Buffer): void {
     this.#chunks.push(bytes);
     this.bufferedBytes += bytes.length;
-    if (this.bufferedBytes > this.#maxBytes) throw messageTooLarge(this.bufferedBytes, this.#maxBytes);
+    if (this.bufferedBytes > this.#maxBytes)
+      throw messageTooLarge(this.bufferedBytes, this.#maxBytes, this.#maxMessageBytes);
     if (this.#items > maxItems) throw etcdError('tooManyOperations');
   }
 }

@@ -1,5 +1,7 @@
+import { RaftError } from '@raft/core';
 import { type EtcdOperation, type EtcdRange, type EtcdTxn, isReadOnly } from '@raft/kv/etcd';
 import type { Body } from '../grpc/body.js';
+import { requestSizeAdvice } from '../grpc/status.js';
 import { etcdError } from '../protocol/errors.js';
 import { numberOf } from '../protocol/messages.js';
 import { deleteOf, isSerializable, putOf, rangeOf, txnOf } from '../protocol/requests.js';
@@ -23,7 +25,11 @@ export function kvMethods(context: Context): Methods {
     return respond(outcome, backend.header(outcome.revision));
   };
   const write = async (operation: EtcdOperation, call: CallInfo): Promise<Body> => {
-    if (call.bytes > settings.maxRequestBytes) throw etcdError('requestTooLarge');
+    if (call.bytes > settings.maxRequestBytes) {
+      // Clients compare etcd's text for this error, so only the log gets this message.
+      const what = `the request has ${call.bytes} bytes, and the limit is ${settings.maxRequestBytes}`;
+      throw new RaftError('RAFT_COMMAND_TOO_LARGE', `${what}; ${requestSizeAdvice}`);
+    }
     const outcome = await call.caller.write(operation);
     const body = respond(outcome, backend.header(outcome.revision));
     // It was applied, so the error must be the one after which clients do not assume otherwise.

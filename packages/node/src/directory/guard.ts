@@ -32,9 +32,18 @@ export class DirectoryGuard {
 
   async start(): Promise<void> {
     const isNew = this.#isNew();
+    this.#warnOfExpandedDir();
     await this.check();
     await this.#node.start();
     if (isNew) this.record();
+  }
+
+  /** Only the store's path expands `${…}`. Nothing is moved, because the member would then start without its data. */
+  #warnOfExpandedDir(): void {
+    const { path } = this.#node.config.storage;
+    if (!this.#dir.includes('${') || path === this.#dir) return;
+    const what = `dir contains \${, so the store is in ${path}, while member.json and the socket are in ${this.#dir}`;
+    this.#warn(`${what}. Stop the member, and give ${path} as dir`);
   }
 
   /** Rejects if this process must not run the directory's member. It writes nothing. */

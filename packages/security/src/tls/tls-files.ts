@@ -14,6 +14,7 @@ import { configError, reasonOf } from '../errors.js';
 import { notify } from '../notify.js';
 import type { ConnectionOptions } from './connection-guard.js';
 import { FileWatch } from './file-watch.js';
+import { checkIsPath } from './inline-key.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 import { checkAuthoritiesAreWhole, withNewAuthorities } from './new-authorities.js';
@@ -80,6 +81,7 @@ class WatchedTlsFiles implements TlsFiles {
   constructor({ checkIntervalMs = 1000, logger = silentLogger, crlFile, ...files }: TlsFilesOptions) {
     this.#files = files;
     this.#logger = toLogger(logger ?? silentLogger);
+    for (const name of ['certFile', 'keyFile', 'caFile'] as const) checkIsPath(name, files[name]);
     const paths = pathsOf(files);
     const contents = paths.map((path) => readFileSync(path));
     this.#current = credentialsFrom(files, contents);

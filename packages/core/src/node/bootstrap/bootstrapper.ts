@@ -77,7 +77,13 @@ export class Bootstrapper {
     this.unlisted = new UnlistedMembers({ ...parts, isListed });
     this.guard = new BootstrapGuard(options.discovery?.bootstrapRecord, parts);
     const { guard, discoveredPeers } = this;
-    this.search = new Search({ ...parts, discoveredPeers, guard, advertised, existing: () => this.formation.existing });
+    this.search = new Search({
+      ...parts,
+      discoveredPeers,
+      guard,
+      advertised,
+      existing: () => this.formation.existing.current,
+    });
     this.ownAddress = new OwnAddress({ ...parts, advertised });
     this.contact = new PeerContact({
       ...parts,
@@ -145,7 +151,7 @@ export class Bootstrapper {
   }
 
   leaderKnown(): void {
-    if (this.rejoining !== null) this.rejoining.refusal = '';
+    this.rejoining?.refusal.set(null);
     if (this.discoveredPeers !== null) this.joining.announceAddress();
     else this.ownAddress.leaderKnown();
   }

@@ -19,6 +19,7 @@ import {
   nothingPromised,
   proposerOf,
 } from './formation-ballots.js';
+import { RecentAnswer } from './recent-answer.js';
 
 type Phase = FormationMessage['phase'];
 
@@ -85,7 +86,7 @@ export class Formation {
   /** This node bootstrapped its cluster rather than joining it. After a restart, only the proposer knows this. */
   private hasBootstrapped = false;
   /** A member of an existing cluster that this node could join. */
-  existing: string | null = null;
+  readonly existing: RecentAnswer;
   private readonly peerStates = new Map<string, PeerState>();
   private readonly deniers = new Set<string>();
   private asked: Configuration | null = null;
@@ -93,7 +94,9 @@ export class Formation {
   private stopped = false;
   private writing: Promise<void> | null = null;
 
-  constructor(private readonly parts: FormationParts) {}
+  constructor(private readonly parts: FormationParts) {
+    this.existing = new RecentAnswer(parts);
+  }
 
   /**
    * Loads the stored bootstrap proposal. A corrupt record counts as missing, which is safe: the node either has a log
@@ -276,7 +279,7 @@ export class Formation {
       // The peer reports an existing cluster. Try to join it only if the peer lists members: the list is empty if the
       // peer has lost its data or its cluster is gone.
       else if (peers.length > 0) {
-        this.existing = from.id;
+        this.existing.set(from.id);
         this.onPeerFormed(from);
       }
       return;

@@ -11,6 +11,7 @@ import type { Place, RejoinRequest, RejoinResponse } from '../loop/peer-payloads
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { planReset } from '../membership/changes.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { RecentAnswer } from './recent-answer.js';
 
 export interface RejoiningParts extends ContextWith<'peerRpc'> {
   readonly automaticChanges: AutomaticChanges;
@@ -28,11 +29,12 @@ export interface RejoiningParts extends ContextWith<'peerRpc'> {
  * learner, so it never votes under its former incarnation.
  */
 export class Rejoining {
-  /** The leader's last reason not to add this node; empty if there is none. */
-  refusal = '';
+  /** The leader's last reason not to add this node; null if there is none. */
+  readonly refusal: RecentAnswer;
   private askedAt = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly parts: RejoiningParts) {
+    this.refusal = new RecentAnswer(parts);
     parts.peerRpc.on('rejoin', async (from, request: RejoinRequest): Promise<RejoinResponse> => {
       if (parts.replica.leadership === null) return null;
       return { refusal: await this.decide(from, request).catch((error: unknown) => RaftError.from(error).message) };
@@ -53,10 +55,11 @@ export class Rejoining {
     const request: RejoinRequest = { ...address(), data };
     for (const peer of listed()) {
       const answered = (response: RejoinResponse): void => {
-        if (response === null || response.refusal === this.refusal) return;
+        if (response === null) return;
         const { refusal } = response;
-        this.refusal = refusal;
-        if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node yet; retrying');
+        const isNew = refusal !== '' && refusal !== this.refusal.last;
+        this.refusal.set(refusal || null);
+        if (isNew) logger.warn({ peer, refusal }, 'the cluster did not add this node yet; retrying');
       };
       peerRpc.ask(peer, 'rejoin', request, answered, () => onUnsupported(peer));
     }

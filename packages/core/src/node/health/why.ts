@@ -100,16 +100,21 @@ const notFormed: Explanation = (running) => {
   if (replica.hasCluster || !replica.log.isWhole) return null;
   const searching = bootstrapper.search.why;
   if (searching !== null) return searching;
-  if (bootstrapper.rejoining !== null && formation.existing !== null) {
-    const next = bootstrapper.rejoining.refusal || `if this persists, see why() on ${formation.existing}`;
-    return `has no data, and has asked the leader of the cluster on ${formation.existing} to add it: ${next}`;
+  const existing = formation.existing.current;
+  if (bootstrapper.rejoining !== null && existing !== null) {
+    const next = bootstrapper.rejoining.refusal.current ?? `if this persists, see why() on ${existing}`;
+    return `has no data, and has asked the leader of the cluster on ${existing} to add it: ${next}`;
   }
   const missing = formation.waitsFor;
   const add = `run addNode('${replica.id}') with this node's address and port`;
+  if (missing === null && existing === null && formation.existing.last !== null) {
+    const next = 'start its members; if their data are lost for good, restore a backup';
+    return `has no data, and waits for the cluster that it found on ${formation.existing.last}, which no longer responds: ${next}`;
+  }
   if (missing === null) {
     return `belongs to no cluster yet: ${add} on a member of an existing cluster, or start the other initial members`;
   }
-  const { existing, uncleared } = formation;
+  const { uncleared } = formation;
   if (existing !== null) {
     const wiped = `if it is a member that has lost its data, run replaceNode('${replica.id}') instead; without a quorum there, see why() on ${existing}`;
     return `belongs to no cluster yet, but found an existing cluster on ${existing}: ${add} on one of its members; ${wiped}`;
@@ -170,8 +175,8 @@ const outlived: Explanation = ({ replica, bootstrapper, options }) => {
 
 const outside: Explanation = (running) => {
   const { replica, options } = running;
-  const { rejoining } = running.bootstrapper;
-  if (rejoining?.refusal && replica.leader === null) return `has asked to join its cluster again: ${rejoining.refusal}`;
+  const refusal = running.bootstrapper.rejoining?.refusal.current;
+  if (refusal && replica.leader === null) return `has asked to join its cluster again: ${refusal}`;
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
   if (options.leaveOnStop === true && replica.leader === null && replica.configuration.removed?.includes(replica.id)) {
     return `has left its cluster, and rejoins once that has a leader: if this persists, start ${located(running, replica.others(), ', ')}`;

@@ -41,6 +41,49 @@ describe('a slow disk', () => {
   });
 });
 
+describe('a disk that stalls', () => {
+  /** The leader's n-th sync takes `msOf(n)`, while it writes for this long. */
+  async function written(ms: number, msOf: (n: number) => number) {
+    const cluster = await slowCluster();
+    let syncs = 0;
+    Object.defineProperty(cluster.syncMs, 'a', { get: () => msOf(syncs), configurable: true });
+    await repeatFor(ms, async () => {
+      await cluster.a.apply({});
+      syncs++;
+      await after(200);
+    });
+    Object.defineProperty(cluster.syncMs, 'a', { value: 0 });
+    return cluster;
+  }
+
+  it.each([
+    [4, 900],
+    [10, 1_500],
+    [3, 400],
+  ])('on one sync in %i for %i ms is named, keeps its leadership, and clears by itself', async (every, ms) => {
+    const { a, findings } = await written(20_000, (n) => (n % every === 0 ? ms : 0));
+    const storage = degraded(new RegExp(`stalled for \\d+ of the last 20 s, up to ${ms} ms`));
+    expect([await findings('a'), await findings('b')]).toEqual([{ storage }, {}]);
+    expect(a.isLeader).toBe(true);
+    await after(20_000);
+    expect(await findings()).toEqual({});
+  });
+
+  it('now and then is no finding', async () => {
+    const { findings } = await written(30_000, (n) => (n % 40 === 0 ? 900 : 0));
+    expect(await findings()).toEqual({});
+  });
+
+  it('is not the finding for an event loop that stalls', async () => {
+    const { a, syncMs, findings } = await slowCluster('a');
+    syncMs.a = 2;
+    const blocker = repeatFor(25_000, () => after(1).then(() => block(400)));
+    await repeatFor(22_000, () => a.apply({}));
+    expect(Object.keys(await findings())).toEqual(['event-loop']);
+    await blocker;
+  });
+});
+
 describe('snapshots', () => {
   const fail = () => Promise.reject(new Error('no BigInt'));
 

@@ -1,0 +1,91 @@
+import { inspect } from 'node:util';
+import { describeConfig, loadConfig } from '@raft/config';
+import { describe, expect, it } from 'vitest';
+import { catalog } from '../src/schema/catalog.js';
+import { variableOf } from '../src/sources/environment.js';
+import { fileWith } from './support/files.js';
+import { rejectionOf } from './support/problems.js';
+
+const parts = /Zk3x|Qp9v|rT4w|QPVB|73915/;
+
+/** Each fails to parse or to expand in some way, or is doubted. */
+const spellings = [
+  ...['Zk3x${Qp9v}rT4w', '${Qp9v}', '${QPVB}', 'Zk3x${QPVB_KEY}', 'Zk3x${Qp9v', 'Zk3x${Qp9v:-${rT4w}}', 'Zk3x${ Qp9v}'],
+  ...['Zk3x$QPVB_SET', 'Zk3x$QPVB_KEY', '$Qp9v', 'Zk3x%QPVB_SET%', 'Zk3x,Qp9v', 'Zk3x,Qp9v,Qp9v', 'Zk3x, Qp9v: rT4w'],
+  ...['Zk3x: Qp9v', '"Zk3x\\Qp9v"', '"Zk3x', '*Zk3x', '!Zk3x Qp9v', '@Zk3x', '|Zk3x', '[Zk3x, Qp9v', '[Zk3x]'],
+  ...['{Zk3x: 1, Zk3x: 2}', '[{Zk3x, Zk3x}]', '[{Zk3x: Qp9v}]', 'Zk3x\nQp9v: rT4w', ' Zk3x ', '73915', '7.3915e73915'],
+];
+
+const secretKeys = catalog.flatMap(({ keys }) => keys.filter(({ type }) => type.secret).map(({ path }) => path));
+
+/** Everything that loading shows: its error, or its warnings and the description. */
+async function shownBy(source, variables = {}): Promise<string> {
+  const shown = await loadConfig(source, { env: { QPVB_SET: 'x', RAFT_NODE_ID: 'a', ...variables } }).then(
+    ({ config, warnings }) => [warnings, describeConfig(config)],
+    (error) => [error, error.details],
+  );
+  return inspect(shown, { depth: null });
+}
+
+const nested = (path: string, value: unknown) =>
+  path
+    .split('.')
+    .reduceRight((inner, name) => (name.endsWith('[]') ? { [name.slice(0, -2)]: [inner] } : { [name]: inner }), value);
+
+/** Writes the text as the value of the key, in every kind of source. */
+async function expectHidden(path: string, text: string): Promise<void> {
+  const names = path.replace('[]', '').split('.');
+  const flow = JSON.stringify(nested(path, 'VALUE'))
+    .replaceAll('":', '": ')
+    .replace('"VALUE"', () => text);
+  const block = `${names.map((name, depth) => `${' '.repeat(depth)}${name}:`).join('\n')} ${text.replace('\n', `\n${' '.repeat(names.length - 1)}`)}`;
+  const shown = await Promise.all([
+    shownBy(nested(path, text)),
+    shownBy(fileWith(`consensus: ${flow}`)),
+    shownBy(fileWith(block)),
+    shownBy({}, { [variableOf(names)]: text }),
+    shownBy(nested(path, '${GIVEN}'), { GIVEN: text }),
+  ]);
+  for (const one of shown) expect(one.replace(/raft-config-\w+/g, ''), text).not.toMatch(parts);
+}
+
+describe.each(secretKeys)('no message has a part of %s', (path) => {
+  it('however it is misspelt', async () => {
+    for (const text of spellings) await expectHidden(path, text);
+  });
+
+  it('if it has the wrong type, or is given in place of its file', async () => {
+    for (const value of [
+      73915,
+      73915n,
+      ['Zk3x'],
+      { Zk3x: 'Qp9v' },
+      Buffer.from('Zk3x'),
+      new URL('http://me:Zk3x@host'),
+    ]) {
+      expect(await shownBy(nested(path, value))).not.toMatch(parts);
+    }
+    for (const text of ['Zk3x/Qp9v', '/Zk3x+Qp9v=', 'Zk3x${Qp9v}']) {
+      expect(await shownBy(nested(`${path}_file`, text))).not.toMatch(parts);
+    }
+  });
+});
+
+it.each(['discovery.endpoints', 'admin_api.advertise_url', 'etcd_api.advertise_url', 'app_url', 'bind_addr'])(
+  'no message has the password of a URL in %s',
+  async (path) => {
+    for (const password of ['Zk3x', 'Zk3x/Qp9v', 'Zk3x Qp9v', 'Zk3x#Qp9v', 'Zk3x@Qp9v', 'Zk3x${Qp9v}', 'Zk3x,Qp9v']) {
+      for (const url of [`http://me:${password}@host:1`, `ftp://me:${password}@host`]) {
+        expect(await shownBy(nested(path, url))).not.toMatch(parts);
+        expect(await shownBy({}, { [variableOf(path.split('.'))]: url })).not.toMatch(parts);
+      }
+    }
+  },
+);
+
+it('the error for a secret says how to escape, and names a variable that is the whole value', async () => {
+  const messageFor = async (cluster_secret) =>
+    (await rejectionOf({ node_id: 'a', security: { cluster_secret } })).message;
+  expect(await messageFor('Zk3x${Qp9v}')).toContain('write $${');
+  expect(await messageFor('${CLUSTER_SECRET}')).toContain('the environment variable CLUSTER_SECRET');
+});
