@@ -172,6 +172,10 @@ export class Requests {
 
   #unanswered(call: Call, cause: unknown, details: Readonly<Record<string, unknown>> = {}): RaftError {
     const { url } = this;
+    // A password with a space, or in a URL without a scheme, is not recognized, and the error of `fetch` quotes it too.
+    if (/^(?:\w+:\/\/)?[^/]*@/.test(withoutCredentials(url))) {
+      return new RaftError('RAFT_CONNECTION_FAILED', 'the url cannot contain credentials: set token');
+    }
     const why = cause instanceof Error ? ((cause.cause as Error | undefined)?.message ?? cause.message) : String(cause);
     // The CLI gives this name to the socket of a directory.
     const via = url.startsWith('http://dir.localhost/') ? '' : viaProxy(url);

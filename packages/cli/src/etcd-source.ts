@@ -102,7 +102,10 @@ async function credentialsOf({
     throw invalidArgument('give --etcd-cacert alone, or with both --etcd-cert and --etcd-key');
   }
   const read = (file: string): Promise<Buffer> =>
-    readFile(file).catch((error: Error) => Promise.reject(invalidArgument(`cannot read ${file}: ${error.message}`)));
+    readFile(file).catch((error: Error) => {
+      if (file.includes('PRIVATE KEY')) throw invalidArgument('give the path of a file, and not the key itself');
+      throw invalidArgument(`cannot read ${file}: ${error.message}`);
+    });
   const own = etcdCert && etcdKey && { certChain: await read(etcdCert), privateKey: await read(etcdKey) };
   return { rootCertificate: await read(etcdCacert), ...own };
 }

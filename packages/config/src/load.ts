@@ -17,6 +17,7 @@ import { merged } from './sources/merge.js';
 import { Normalizer } from './sources/normalize.js';
 import { withSecretFiles } from './sources/secret-files.js';
 import { readSections, type Sections, type SectionTypes } from './sources/sections.js';
+import { printableFile } from './values/secret.js';
 
 /** A file, or keys in code. Any of the sources, or the environment, may supply the `node_id`. */
 export type ConfigSource = string | URL | Partial<Config>;
@@ -126,7 +127,8 @@ const isError = ({ severity = 'error' }: Finding): boolean => severity === 'erro
 const isList = (source: ConfigSource | readonly ConfigSource[]): source is readonly ConfigSource[] =>
   Array.isArray(source);
 
-export function missingFile(file: string, verb: 'must' | 'should'): ConfigProblem {
+export function missingFile(name: string, verb: 'must' | 'should'): ConfigProblem {
+  const file = printableFile(name);
   const message = `${file}: the file does not exist, but ${verb}; only the environment and the defaults apply`;
   return { path: '', source: file, line: null, value: null, rule: 'exist', nearest: null, message };
 }

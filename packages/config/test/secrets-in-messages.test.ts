@@ -89,3 +89,9 @@ it('the error for a secret says how to escape, and names a variable that is the 
   expect(await messageFor('Zk3x${Qp9v}')).toContain('write $${');
   expect(await messageFor('${CLUSTER_SECRET}')).toContain('the environment variable CLUSTER_SECRET');
 });
+
+it('the text of a configuration is not quoted if it is given as the name of a file', async () => {
+  for (const text of ['security:\n  cluster_secret: Zk3x', `{"security":{"cluster_secret":"${'Zk3x'.repeat(99)}"}}`]) {
+    expect(await shownBy(text)).not.toMatch(parts);
+  }
+});

@@ -49,7 +49,8 @@ export function unknownKey(place: Place, given: unknown): ConfigProblem {
     given === null && nearest === null && 'quote a value that contains a comma',
   ];
   const sentence = ['is not a known key', ...hints.filter(Boolean)].join('; ').replace('?;', '?');
-  const value = typeof given === 'string' && nearest === null ? null : shown(nearest?.split('.') ?? path, given);
+  const isOpaque = nearest === null && (typeof given === 'string' || groupsWithSecrets.has(pathText(parent)));
+  const value = isOpaque || soundsSecret.test(name) ? null : shown(nearest?.split('.') ?? path, given);
   return { ...problem({ ...place, path }, mayBeSecret ? null : value, 'be a known key', sentence), nearest };
 }
 

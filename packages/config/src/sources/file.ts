@@ -4,6 +4,7 @@ import { TextError } from '../syntax/limits.js';
 import { parseDocuments } from '../syntax/parse.js';
 import { readText } from '../syntax/read-text.js';
 import type { ParsedDocument } from '../syntax/tree-builder.js';
+import { printableFile } from '../values/secret.js';
 import type { Layer, Report } from './layer.js';
 import { misplaced } from './misplaced.js';
 
@@ -26,8 +27,9 @@ export async function fileSource(file: string, sections: readonly string[], repo
     return read === null ? null : sourceOf(parseDocuments(read.text, read.isLossy), file, sections, report);
   } catch (error) {
     if (!(error instanceof TextError)) throw error;
-    report({ path: [], found: error.found, must: error.must, source: file, line: error.line });
-    const layer = { values: {}, originOf: () => ({ source: file, line: null }) };
+    const source = printableFile(file);
+    report({ path: [], found: error.found, must: error.must, source, line: error.line });
+    const layer = { values: {}, originOf: () => ({ source, line: null }) };
     return { kind: 'file', layer, whole: layer };
   }
 }

@@ -56,3 +56,7 @@ export function printablePath(path: string): string {
   // A key in base64 may begin with a slash.
   return isPath && !/[+=@]/.test(path) ? JSON.stringify(path) : 'a file';
 }
+
+/** The name of a configuration file for a message, unless it is the text of a configuration, which may hold secrets. */
+export const printableFile = (file: string): string =>
+  /\n|\{\s*"|\w: /.test(file) ? 'the text that was given as the name of a file' : file;

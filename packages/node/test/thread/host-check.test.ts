@@ -5,7 +5,10 @@ import { sharedTime } from '../../src/thread/protocol.js';
 
 const host = vi.hoisted(() => ({ now: 0, beat() {} }));
 vi.mock('../../src/thread/protocol.js', async (original) => ({ ...(await original()), sharedNow: () => host.now }));
-vi.mock('node:timers', () => ({ setInterval: (beat) => void Object.assign(host, { beat }) }));
+vi.mock('node:timers', async (original) => ({
+  ...(await original()),
+  setInterval: (beat) => void Object.assign(host, { beat }),
+}));
 afterEach(() => void vi.useRealTimers());
 
 /** A host and its member's thread in virtual time. */

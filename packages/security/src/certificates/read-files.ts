@@ -1,6 +1,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { configError, reasonOf } from '../errors.js';
+import { checkIsPath } from './inline-key.js';
 import { certificateBlocks, pemBlocks, pemTextOf } from './pem.js';
 
 /** The first byte of DER: the tag of an ASN.1 sequence. */
@@ -72,6 +73,7 @@ function otherContent(text: string, bytes: Buffer, path: string): string {
  */
 export async function readCertificateFile(path: string): Promise<string> {
   try {
+    checkIsPath('the name of a certificate file', path);
     return certificatesOfFile(await readFile(path), path).join('');
   } catch (error) {
     throw configError('certificate', [reasonOf(error)], error);

@@ -14,7 +14,7 @@ import { configError, reasonOf } from '../errors.js';
 import { notify } from '../notify.js';
 import type { ConnectionOptions } from './connection-guard.js';
 import { FileWatch } from './file-watch.js';
-import { checkIsPath } from './inline-key.js';
+import { checkIsPath } from '../certificates/inline-key.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 import { checkAuthoritiesAreWhole, withNewAuthorities } from './new-authorities.js';
