@@ -140,6 +140,9 @@ const rows: readonly Row[] = [
     operatorWords,
   ],
   ['protocol was refused: see maxConnections', 'etcd-api/src/port/listener.ts', operatorWords],
+  [' (maxCommandBytes of a RaftNode)', errorFactories, operatorWords],
+  [' (maxMessageBytes of a transport)', errorFactories, operatorWords],
+  [' (maxBodyBytes of the admin API)', 'admin-http/src/http/body-too-large.ts', operatorWords],
   ['the option access', 'admin-http/src/http/browsers.ts', operatorWords],
   ['the option access', 'admin-http/src/server.ts', operatorWords],
 ];

@@ -118,7 +118,7 @@ const rows: [factory: string, names: string, make: (options) => unknown][] = [
     await server.start();
     return ended(connect({ ...o, endpoints: server.url }), 'close').finally(() => server.stop());
   }],
-  ['ClientServer', `${buffers} maxFrameBytes maxClientConnections maxClientWatches budget metrics reword`, (o) => new ClientServer(node, o)],
+  ['ClientServer', `${buffers} maxFrameBytes frameSetting maxClientConnections maxClientWatches budget metrics reword`, (o) => new ClientServer(node, o)],
   ['loadConfig', `${loading} hasOwnDiscovery`, (o) => loadConfig(inMemory, { ...o, env: {} })],
   ['createStorage', `${loading} logger existing`, (o) => createStorage({ node_id: 'a', storage: { path } }, { ...o, env: {} })],
   ['createNode', `${loading} logTo codec resultCodec logger clock random transport discovery storage bootstrapExpect network`, (o) => ended(createNode(inMemory, { ...o, env: {}, stateMachine: new KvStateMachine() }), 'stop')],

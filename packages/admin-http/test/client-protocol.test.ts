@@ -153,6 +153,8 @@ it('the status describes the node, names no leader without a quorum, and follows
     takesBytes: true,
     urls: ['http://a.test/consensus'],
     maxFrameBytes: 5_000,
+    frameSetting: 'admin_api.max_body_size',
+    maxCommandBytes: 1_048_576,
     keepsOrder: true,
   };
   expect(statuses[0]).toEqual(['status', { ...identity, term: node.term, leader: 'a', index, ...rest }]);

@@ -2,7 +2,7 @@ import { RaftError } from '@raft/core';
 
 /** The error for a body above `maxBodyBytes`. `maxCommandBytes` is given if the body is a command. */
 export function bodyTooLarge(maxBodyBytes: number, maxCommandBytes: number | undefined): RaftError {
-  const setting = "admin_api.max_body_size ('maxBodyBytes' of the admin API)";
+  const setting = 'admin_api.max_body_size (maxBodyBytes of the admin API)';
   const body = `the body has more than ${maxBodyBytes} bytes`;
   // The caller must learn the lower limit, or its next attempt fails too.
   if (maxCommandBytes === undefined || maxCommandBytes > maxBodyBytes) {

@@ -48,6 +48,10 @@ const phrases: readonly (readonly [string, string])[] = [
     'HTTP connections is reached; close some, or raise admin_api.max_connections',
   ],
   ['protocol was refused: see maxConnections', 'protocol was refused: see etcd_api.max_connections'],
+  // These messages have both names, because they also reach the users of `joinCluster` unchanged.
+  [' (maxCommandBytes of a RaftNode)', ''],
+  [' (maxMessageBytes of a transport)', ''],
+  [' (maxBodyBytes of the admin API)', ''],
   ['the option access', 'admin_api.enable_auth'],
 ];
 

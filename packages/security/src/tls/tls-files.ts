@@ -9,12 +9,12 @@ import {
   type TlsSource,
   toLogger,
 } from '@raft/core';
+import { checkIsPath } from '../certificates/inline-key.js';
 import { type CertificateDetails, inspectCertificates } from '../certificates/inspect.js';
 import { configError, reasonOf } from '../errors.js';
 import { notify } from '../notify.js';
 import type { ConnectionOptions } from './connection-guard.js';
 import { FileWatch } from './file-watch.js';
-import { checkIsPath } from '../certificates/inline-key.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 import { checkAuthoritiesAreWhole, withNewAuthorities } from './new-authorities.js';

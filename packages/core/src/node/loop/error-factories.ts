@@ -42,7 +42,7 @@ export function neverProposed(knowsLeader: boolean): RaftError {
 /** The command was rejected before it entered a log. `where` names the leader, if the limit is that node's. */
 export function tooLarge(bytes: number, maxCommandBytes: number, where?: string): RaftError {
   const whose = where === undefined ? 'the limit' : `the limit of the leader ${where}`;
-  const next = "split it up, or raise raft.max_command_bytes ('maxCommandBytes' of a RaftNode) on every member";
+  const next = 'split it up, or raise raft.max_command_bytes (maxCommandBytes of a RaftNode) on every member';
   const message = `the command has ${bytes} bytes, and ${whose} is ${maxCommandBytes}; ${next}`;
   return new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { bytes, maxCommandBytes } });
 }
@@ -51,7 +51,7 @@ export function tooLarge(bytes: number, maxCommandBytes: number, where?: string)
 export function unreceivable(bytes: number, { member, messageBytes, payloadBytes }: MessageLimit): RaftError {
   const what = `the command has ${bytes} bytes, but member ${member} receives messages of ${messageBytes} bytes, which hold ${payloadBytes}`;
   const next =
-    "Split the command, or raise transport.max_message_size ('maxMessageBytes' of a transport) on every member";
+    'Split the command, or raise transport.max_message_size (maxMessageBytes of a transport) on every member';
   return new RaftError('RAFT_COMMAND_TOO_LARGE', `${what}. ${next}`, {
     details: { bytes, maxCommandBytes: payloadBytes, member },
   });
