@@ -213,7 +213,7 @@ it('reads that take most of the time are served beside an import', async () => {
 
 it('a call that waits only for a slow sync is not rejected', async () => {
   const world = await startWorld({ ids: 'a' });
-  Object.defineProperty(world, 'syncMs', { get: () => (world.syncs % 5 === 0 ? 350 : 3) });
+  Object.defineProperty(world, 'syncMs', { get: () => (world.member('a').writes % 5 === 0 ? 350 : 3) });
   expect(counted(await steady(6, 50, () => world.nodes.a.apply({}, { timeoutMs: 500 })))).toEqual({ ok: 300 });
 });
 

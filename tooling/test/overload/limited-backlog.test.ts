@@ -31,7 +31,7 @@ describe.each(['node', 'client'])('through a %s', (form) => {
     expect(change.code).toBe('ok');
     expect(change.ms).toBeLessThan(1_100);
     expect(counted(await burst)).toEqual({ ok: 500 });
-    expect(world.syncs).toBeLessThan(150);
+    expect(world.member('a').writes).toBeLessThan(150);
   });
 
   it('a lock outlasts a burst of costly commands that follows cheap ones of the map', variant, async () => {

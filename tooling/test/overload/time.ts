@@ -9,7 +9,7 @@ export const clock = {
 };
 
 /** Replaces the timers of the client, which takes no clock. */
-export const clientTimers = {
+export const clientTimersOf = (clock) => ({
   clientClock: clock,
   realNow: clock.now,
   setTimer: clock.setTimer,
@@ -26,4 +26,6 @@ export const clientTimers = {
     }, intervalMs);
     return { cancel: () => timer.cancel() };
   },
-};
+});
+
+export const clientTimers = clientTimersOf(clock);

@@ -1,36 +1,18 @@
-import { ClientServer } from '@raft/client-server';
-import { memoryStorage, RaftNode } from '@raft/core';
 import { onTestFinished } from 'vitest';
 import { localClient } from '../../../packages/client/src/carrier.ts';
 import { MapWithMachines } from '../../../packages/node/src/machines/map-with-machines.ts';
-import { seededRandom } from '../../vitest/random.ts';
 import { after, block, dropTimers } from '../../vitest/virtual-clock.ts';
+import { VirtualCluster } from '../../write-path/cluster.mjs';
 import { clock } from './time.ts';
 
 export const range = (length: number) => Array.from({ length }, (_, i) => i);
-
-/** Each command and query takes its `ms`. The numbers `n` of the commands are recorded. */
-function machineOf(applied: number[], spend: (ms: number) => Promise<void> | void) {
-  return {
-    apply({ command: { ms = 0, n } }) {
-      if (n !== undefined) applied.push(n);
-      return ms > 0 ? spend(ms) : undefined;
-    },
-    query: (query) => block(query?.ms ?? 0),
-    async *snapshot() {
-      yield Buffer.from(JSON.stringify(applied));
-    },
-    async restore() {
-      throw new Error('no member should need a snapshot');
-    },
-  };
-}
 
 /** A command for the state machine beside the map. */
 export const besideMap = (command) => ({ type: 'machine', name: 'slow', data: btoa(JSON.stringify(command)) });
 
 /**
- * Nodes of which `a` is the leader. They share an event loop, so a synchronous state machine takes its time only on `a`.
+ * A `VirtualCluster` of which `a` is the leader. Each command and query takes its `ms`. The nodes share an event loop, so a
+ * synchronous state machine takes its time only on `a`.
  */
 export async function startWorld({
   ids = 'abc',
@@ -40,58 +22,31 @@ export async function startWorld({
   hasMap = false,
   ...tuning
 } = {}) {
-  const contexts = {};
-  const clients = [];
-  const address = (id) => ({ id, address: 'memory', port: id.charCodeAt(0) });
-  const world = { nodes: {}, applied: {}, syncMs, syncs: 0, slowness: {}, connect, add };
-
-  function add(id: string, peers = [...ids].map(address)) {
-    const storage = memoryStorage();
-    const batch = storage.batch.bind(storage);
-    storage.batch = async (operations, options) => {
-      await batch(operations, options);
-      if (id === 'a') world.syncs++;
-      if (options?.sync) await after(world.syncMs);
-    };
-    const transport = {
-      start: async (context) => void Object.assign(contexts, { [id]: context }),
-      stop: async () => void delete contexts[id],
-      addPeer() {},
-      removePeer() {},
-      address: () => address(id),
-      send(to, message) {
-        const sender = { id, incarnation: contexts[id]?.identity.incarnation };
-        clock.setTimer(() => contexts[to]?.onMessage(sender, message), delayMs);
+  function optionsOf(_id, ledgerMachine) {
+    const machine = {
+      ...ledgerMachine,
+      query: (query) => block(query?.ms ?? 0),
+      async restore() {
+        throw new Error('no member should need a snapshot');
       },
     };
-    world.applied[id] = [];
-    const machine = machineOf(
-      world.applied[id],
-      isSynchronous ? (ms) => block(id === 'a' ? ms : 0) : (ms) => after(ms * (world.slowness[id] ?? 1)),
-    );
-    const stateMachine = hasMap ? new MapWithMachines({ slow: { stateMachine: machine } }) : machine;
-    const random = seededRandom(id.charCodeAt(0));
-    world.nodes[id] = new RaftNode({ nodeId: id, peers, stateMachine, storage, transport, clock, random, ...tuning });
-    return world.nodes[id].start();
+    return { stateMachine: hasMap ? new MapWithMachines({ slow: { stateMachine: machine } }) : machine, ...tuning };
   }
+  const world = new VirtualCluster({ clock, ids: [...ids], delayMs, optionsOf });
+  world.syncMs = syncMs;
+  // Commands and syncs take exactly their time, without the offset that `clock` gives the nodes' timers.
+  world.after = after;
+  if (isSynchronous) world.spend = (id, ms) => block(id === 'a' ? ms : 0);
+  const clients = [];
 
   /** A client of one node, as `joinCluster` has. */
   async function connect(id: string, limits = {}) {
-    const soon = (callback) => void clock.setTimer(callback, 0.05);
-    const dial = (_url, _settings, events) => {
-      const respond = (frame, sent) =>
-        soon(() => {
-          wire.bytesRead += frame.length;
-          events.frame(frame);
-          sent();
-        });
-      const carrier = { send: respond, pause() {}, resume() {}, close() {}, terminate() {} };
-      const connection = new ClientServer(world.nodes[id], {}).accept(carrier, { carriesBytes: true });
-      const send = (frame) => soon(() => connection.receive(frame));
-      const wire = { bytesRead: 0, send, sendBytes: send, terminate() {} };
-      return wire;
-    };
-    const { client, connected } = localClient(id, dial, undefined, limits);
+    const { client, connected } = localClient(
+      id,
+      (_url, _settings, events) => world.dial(id, events),
+      undefined,
+      limits,
+    );
     clients.push(client);
     await connected;
     return client;
@@ -99,14 +54,11 @@ export async function startWorld({
 
   onTestFinished(async () => {
     await Promise.all(clients.map((client) => client.close({ timeoutMs: 1 })));
-    await Promise.all(Object.values(world.nodes).map((node) => node.stop({ graceful: false })));
+    await world.stopAll();
     dropTimers();
   });
-  await Promise.all([...ids].map((id) => add(id)));
-  await after(4_000);
-  await world.nodes.a.transferLeadership('a');
-  await after(1_000);
-  return world;
+  await world.startAll();
+  return Object.assign(world, { connect });
 }
 
 /** How a call ended: `ok`, `unknown` if it may have been applied, or its code. */
