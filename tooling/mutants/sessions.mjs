@@ -132,4 +132,25 @@ export const sessions = [
     find: 'return this.next ?? this.latest;',
     replace: 'return this.latest;',
   },
+  {
+    name: 'a command that is queued again is rejected as overloaded, although it may be applied',
+    file: 'node/writes/load-shedder.ts',
+    find: '!call.settled && !call.isInDoubt',
+    replace: '!call.settled && !call.isRetry',
+    test: 'node/writes/repeated-commands.test.ts',
+  },
+  {
+    name: 'a command that a new leader has overwritten counts as committed',
+    file: 'node/writes/proposals.ts',
+    find: ' && replica.log.termAt(index) === term',
+    replace: '',
+    test: 'node/writes/repeated-commands.test.ts',
+  },
+  {
+    name: 'a committed command of a session loses its bytes before a snapshot has it repeated',
+    file: 'node/writes/appended-proposals.ts',
+    find: 'if (!call.isRepeatableIn(term)) this.calls.release(call);',
+    replace: 'this.calls.release(call);',
+    test: 'node/writes/repeated-commands.test.ts',
+  },
 ];

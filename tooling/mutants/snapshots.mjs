@@ -41,8 +41,8 @@ export const snapshots = [
   {
     name: 'an installed snapshot does not reach the state machine',
     file: 'node/apply/applier.ts',
-    find: "await this.parts.machineCalls.track('restore', stateMachine.restore(state.machine, context));",
-    replace: 'void [stateMachine, context];',
+    find: 'await runner.restore(state.machine, snapshot.metadata, machineCalls);',
+    replace: 'void machineCalls;',
     only: ['crashes', 'partitions'],
   },
   {
