@@ -78,9 +78,10 @@ export class Transfers {
     driver.input(() => {
       const time = driver.time();
       const lowOnDisk = replica.avoidedLeaders;
-      if (target === null && !isLastResort) replica.avoidAsLeaders([...lowOnDisk, ...yielding(time.now)]);
+      const avoided = target === null && !isLastResort ? yielding(time.now) : [];
+      if (avoided.length > 0) replica.avoidAsLeaders([...lowOnDisk, ...avoided]);
       outcome = replica.transferLeadership(target, time);
-      replica.avoidAsLeaders(lowOnDisk);
+      if (avoided.length > 0) replica.avoidAsLeaders(lowOnDisk);
     });
     return outcome;
   }

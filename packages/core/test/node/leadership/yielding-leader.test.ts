@@ -90,14 +90,16 @@ describe('a leader with yieldLeadership', () => {
       fleet.network.cut('i2', 'i3');
       await after(11_000);
     },
-    'is stopping': (fleet) => {
+    'is stopping': async (fleet) => {
       // The stop waits for this call, which is lost on its way to the leader.
-      fleet.rewrite = (from, message) => (from === 'i2' && /^forward/.test(message.type) ? null : message);
+      fleet.rewrite = (from, message) => (from === 'i2' && message.type === 'proposeRequest' ? null : message);
       void fleet
         .node('i2')
         .apply({ add: 1 }, { timeoutMs: 40_000 })
         .catch(() => {});
       void fleet.node('i2').stop({ timeoutMs: 40_000 });
+      await after(5_000);
+      expect(fleet.node('i2').state).toBe('stopping');
     },
   };
 
