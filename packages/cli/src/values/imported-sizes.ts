@@ -7,7 +7,7 @@ import type { Terminal } from '../output/terminal.js';
 import type { Pair } from './export-file.js';
 import { SizeLimit } from './size-limit.js';
 
-export const isLongKey = (key: string): boolean => Buffer.byteLength(key) > maxKeyBytes;
+const isLongKey = (key: string): boolean => Buffer.byteLength(key) > maxKeyBytes;
 
 /** Only etcd's protocol can write such a key. */
 export const isEtcdKey = (key: string): boolean => /\p{Surrogate}/u.test(key) || isLongKey(key);
