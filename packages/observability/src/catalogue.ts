@@ -121,7 +121,7 @@ export const metrics = {
   queue_failures_total: { type: 'counter', help: 'Attempts that have failed.', labels: ['queue'] },
   queue_evictions_total: {
     type: 'counter',
-    help: 'Results and custom ids that a full map has evicted before the end of their retention.',
+    help: 'Results and own ids that a full map has evicted before the end of their retention.',
     labels: ['queue', 'part'],
   },
   cron_overdue_seconds: {
