@@ -48,7 +48,7 @@ export const calls = [
   },
   {
     name: 'forwarded commands are sent again when the leader changes',
-    file: 'node/writes/proposals.ts',
+    file: 'node/writes/lanes.ts',
     find: 'new Forwarder(parts, (lost) => this.loseAll(lost))',
     replace: 'new Forwarder(parts, (lost) => this.requeue(lost))',
     only: ['links', 'drops', 'transfers'],
@@ -87,9 +87,9 @@ export const calls = [
   },
   {
     name: 'commands that have left the queue are not counted against the limit',
-    file: 'node/writes/proposals.ts',
-    find: 'if (this.queued + this.inFlight < limit) return false;',
-    replace: 'if (this.queued < limit) return false;',
+    file: 'node/writes/flow-control.ts',
+    find: 'if (lanes.queued + this.#inFlight < limit) return false;',
+    replace: 'if (lanes.queued < limit) return false;',
     only: ['bursts', 'partitions', 'slow-disks'],
   },
   {

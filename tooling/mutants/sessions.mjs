@@ -82,7 +82,7 @@ export const sessions = [
   },
   {
     name: 'a command that is proposed again forgets that it may be done already',
-    file: 'node/writes/proposals.ts',
+    file: 'node/writes/lanes.ts',
     find: 'if (error.indeterminate) call.uncertain = true;',
     replace: '',
     only: ['partitions', 'delays', 'links'],
@@ -134,7 +134,7 @@ export const sessions = [
   },
   {
     name: 'a command that is queued again is rejected as overloaded, although it may be applied',
-    file: 'node/writes/load-shedder.ts',
+    file: 'node/writes/flow-control.ts',
     find: '!call.settled && !call.isInDoubt',
     replace: '!call.settled && !call.isRetry',
     test: 'node/writes/repeated-commands.test.ts',

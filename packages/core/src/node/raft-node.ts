@@ -397,8 +397,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    */
   async barrier(options?: CallOptions): Promise<number> {
     const left = this.deadlineOf(options, this.options.applyTimeoutMs);
-    const { proposals } = this.lifecycle.running();
-    if (proposals.holdsBack) await proposals.queuePassed(left());
+    const passed = this.lifecycle.running().proposals.queuePassed(left);
+    if (passed !== undefined) await passed;
     const index = await this.callLeader('barrier', {}, { repeatable: true }, left());
     return this.waitFor(index, left());
   }

@@ -45,7 +45,7 @@ it('never applies an entry that was replaced while the one before it was being a
       durable: {} as DurableLog,
       store: {} as SnapshotStore,
       sessions: new Sessions(jsonCodec<void>(), null, () => {}),
-      proposals: { window: { committed() {}, applied() {} }, concerns: () => false } as unknown as Proposals<void>,
+      proposals: { committed() {}, applied() {} } as unknown as Proposals<void>,
       applied: new AppliedIndex(),
       clock: systemClock,
       stateHashes: new StateHashes(stateMachine, () => {}),

@@ -20,6 +20,7 @@ const layers = [
   ['node/context'],
   ['node/limits', 'node/telemetry'],
   ['node/shared'],
+  ['node/writes/work-limit'],
   ['node/writes', 'node/reads'],
   ['node/apply'],
   ['node/snapshots'],

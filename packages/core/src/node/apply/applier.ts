@@ -115,7 +115,7 @@ export class Applier<C, R, Q, A> {
   applyTo(index: number): void {
     if (index <= this.target || this.isFinishing) return;
     this.target = index;
-    this.parts.proposals.window.committed(index);
+    this.parts.proposals.committed(index);
     this.run();
   }
 
@@ -377,9 +377,7 @@ export class Applier<C, R, Q, A> {
     instrumentation.applied(block, first, last);
     if (first > this.machineApplied) stateHashes.applied(entries.at(-1)!, results.at(-1));
     else stateHashes.startAt(last, true);
-    const durationsMs = this.timer.takeDurations();
-    proposals.window.applied(last, durationsMs, this.timer);
-    if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results, durationsMs);
+    proposals.applied(first, block.term, results, this.timer.takeDurations(), this.timer);
     if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;
     if (this.exclusiveUntil > 0) applied.advanceHeld(last);
     else applied.advance(last);

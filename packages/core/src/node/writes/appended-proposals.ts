@@ -5,7 +5,7 @@ import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { type ApplyCall, unsettled } from './apply-call.js';
 
 /** Calls whose commands are at consecutive indexes of one term. */
-export interface Batch<R> {
+interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
@@ -13,9 +13,9 @@ export interface Batch<R> {
   bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
-  /** All of its calls had settled at the last sweep. */
+  /** All of the batch's calls had settled at the last sweep. */
   hasNoCallers?: true;
-  /** It was committed at its `giveUpAt`, so its calls no longer count against the node's limit of pending calls. */
+  /** The batch was committed at its `giveUpAt`, so its calls no longer count against the node's limit of pending calls. */
   isSetAside?: true;
 }
 
@@ -23,7 +23,7 @@ function lastIndexOf<R>({ firstIndex, calls }: Batch<R>): number {
   return firstIndex + calls.length - 1;
 }
 
-export function bytesOf(parts: readonly { readonly bytes: number }[]): number {
+function bytesOf(parts: readonly { readonly bytes: number }[]): number {
   let sum = 0;
   for (const { bytes } of parts) sum += bytes;
   return sum;
@@ -82,8 +82,8 @@ export class AppendedProposals<R> {
   }
 
   /**
-   * Drops the batches whose calls have all settled, so that they keep no live command out of the log. With `countsWork`,
-   * ordinary ones stay, because the state machine has yet to apply them. The work window bounds their number.
+   * Drops the batches whose calls have all settled, so that their bytes keep no pending command out of the log. With
+   * `countsWork`, ordinary batches stay, because the state machine has yet to apply them. The work window bounds their number.
    */
   sweep(countsWork: boolean): void {
     const kept: Batch<R>[] = [];
@@ -101,8 +101,8 @@ export class AppendedProposals<R> {
   }
 
   /**
-   * Whether a command of a term before `term` may yet be lost and proposed again. A committed one has its place in the
-   * order, and would be repeated only as a duplicate.
+   * Whether a command of a term before `term` may yet be lost and proposed again. A committed command has its place in
+   * the order, and would be repeated only as a duplicate.
    */
   mayRepeatIn(term: number): boolean {
     if (term === this.clearTerm) return false;
@@ -116,8 +116,8 @@ export class AppendedProposals<R> {
   }
 
   /**
-   * Removes the batches past their `giveUpAt`, and returns their calls. Committed ones only wait for this node's state
-   * machine, so about `maxSetAside` of their calls stay, and take no room from later commands.
+   * Removes the batches past their `giveUpAt`, and returns their calls. A committed batch only waits for this node's state
+   * machine, so such batches stay, up to about `maxSetAside` calls. They take no room from later commands.
    */
   giveUp(now: number, term: number, maxSetAside: number): readonly ApplyCall<R>[] {
     const kept: Batch<R>[] = [];

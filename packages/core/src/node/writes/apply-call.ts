@@ -5,8 +5,8 @@ import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { shownNumber } from '../../contracts/shown.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
-import type { ApplyCost } from './apply-cost.js';
 import type { Burst } from './queue-growth.js';
+import type { ApplyCost } from './work-limit/apply-cost.js';
 
 /** One pending `apply`: both the call and the proposal, so that an entry needs no extra object. */
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
@@ -23,14 +23,14 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   uncertain = false;
   /** A client has sent the command before, perhaps to another node, so it may have been applied. */
   isRetry = false;
-  /** What commands of its kind cost; null for an urgent one, which no window holds back. */
+  /** What commands of this command's kind cost; null for an urgent command, which no window holds back. */
   cost: ApplyCost | null = null;
   private isCounted = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
   /** This call's position in the order of this node's calls. */
   position = 0;
-  /** Null for an urgent command, which is never rejected for being late. */
+  /** The burst in which the call joined the queue; null for an urgent command, which is never rejected for being late. */
   burst: Burst | null = null;
 
   constructor(

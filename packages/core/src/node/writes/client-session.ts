@@ -5,7 +5,7 @@ import { sequenceLimit } from '../../log/session-entry.js';
 import { memoryIsShort, neverProposed, overloaded } from '../loop/error-factories.js';
 import { timeoutOf } from '../loop/pending-calls.js';
 import { EncodedCommand } from './commands.js';
-import { Window } from './sequence-window.js';
+import { SequenceWindow } from './sequence-window.js';
 import { checkedId, type SessionCalls } from './session-proposer.js';
 
 export interface SessionOptions {
@@ -24,12 +24,12 @@ export class ClientSession<C, R> {
   /** Unique. Use it to resume the session in another process or on another node. */
   readonly id: string;
   private readonly holder: number;
-  private window: Window | null = null;
+  private window: SequenceWindow | null = null;
   private opening: Promise<void> | null = null;
   /** Why the session could not be opened. */
   private rejection: unknown = null;
   /** One function for each command that waits for the session to open. It starts that command. */
-  private readonly waiting = new Set<(window: Window) => void>();
+  private readonly waiting = new Set<(window: SequenceWindow) => void>();
   private waitingBytes = 0;
   private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
 
@@ -78,7 +78,7 @@ export class ClientSession<C, R> {
       throw this.calls.noRoom.of(memoryIsShort, () => overloaded(memoryIsShort, heartbeatIntervalMs));
     }
     let result: Promise<ApplyResult<R>> | undefined;
-    const start = (window: Window): void => {
+    const start = (window: SequenceWindow): void => {
       result = this.applyIn(window, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
       // Avoids an unhandled rejection: the promise can reject before this method returns it.
       result.catch(() => {});
@@ -96,7 +96,11 @@ export class ClientSession<C, R> {
     return result!;
   }
 
-  private async applyIn(window: Window, command: EncodedCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
+  private async applyIn(
+    window: SequenceWindow,
+    command: EncodedCommand,
+    options: ApplyOptions,
+  ): Promise<ApplyResult<R>> {
     const { id, holder } = this;
     const sequence = window.take();
     const { acknowledged } = window;
@@ -128,7 +132,7 @@ export class ClientSession<C, R> {
    */
   private async open(): Promise<void> {
     try {
-      this.window = new Window(await this.calls.open(this.id, this.holder));
+      this.window = new SequenceWindow(await this.calls.open(this.id, this.holder));
       // The waiting commands start at once, because a new call would otherwise overtake them.
       for (const start of this.waiting) start(this.window);
     } catch (error) {

@@ -1,6 +1,5 @@
 import { EntryType } from '../../contracts/entry-block.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { bytesOf } from './appended-proposals.js';
 import type { ApplyCall } from './apply-call.js';
 
 /** A batch that was sent to a leader, which has not responded. */
@@ -10,7 +9,6 @@ export interface Forwarded<R> {
   /** The term of that leader. */
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
-  readonly bytes: number;
   readonly sentAt: number;
   /**
    * The request id of the probes: empty requests sent after this batch to find out whether it was lost. 0 until one is
@@ -46,7 +44,7 @@ export class Forwarder<R> {
     const { transport, clock, ids } = this.parts;
     const id = ids.next();
     for (const call of calls) call.proposed = true;
-    const sent = { id, leader, term, calls, bytes: bytesOf(calls), sentAt: clock.now() };
+    const sent = { id, leader, term, calls, sentAt: clock.now() };
     this.pending = { ...sent, probeId: 0, mayBeLost: false, giveUpAt: Number.POSITIVE_INFINITY };
     this.probeLater();
     const fence = calls.length === 0 ? probeTerm : (calls.find((call) => call.fence !== undefined)?.fence ?? 0);

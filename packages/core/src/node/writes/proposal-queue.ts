@@ -3,17 +3,11 @@ import type { RaftError } from '../../contracts/errors.js';
 import { fenced } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ApplyCall } from './apply-call.js';
-import type { ApplyCost } from './apply-cost.js';
+import type { WorkLimit } from './work-limit/work-window.js';
 
 export interface QueueLimits {
   readonly replicationBatchSize: number;
   readonly maxBatchDelayMs: number;
-}
-
-/** A limit of the time that the state machine needs for a batch. */
-export interface WorkLimit {
-  readonly maxMs: number;
-  msOf(cost: ApplyCost): number;
 }
 
 /** The most commands in one batch: the limit of the wire protocol for a forwarded one. */

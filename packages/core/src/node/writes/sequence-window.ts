@@ -2,7 +2,7 @@
 const maxUncertain = 1_000;
 
 /** Assigns one client's sequence numbers, and tracks up to which the responses are no longer needed. */
-export class Window {
+export class SequenceWindow {
   /**
    * The unacknowledged commands by sequence number. Each value is the sequence number up to which the session may
    * advance before that command's response is given up; Infinity while the command is pending.

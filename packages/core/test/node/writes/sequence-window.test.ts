@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Window } from '../../../src/node/writes/sequence-window.js';
+import { SequenceWindow } from '../../../src/node/writes/sequence-window.js';
 
 it('a session client acknowledges only the sequence numbers below that of its oldest pending command', () => {
-  const window = new Window(1);
+  const window = new SequenceWindow(1);
   const [a, b, c] = [window.take(), window.take(), window.take()];
   expect([a, b, c]).toEqual([1, 2, 3]);
   expect(window.acknowledged).toBe(0);
@@ -15,7 +15,7 @@ it('a session client acknowledges only the sequence numbers below that of its ol
 });
 
 it('a session client keeps a command with an unknown outcome retryable for the next 1,000 commands', () => {
-  const window = new Window(10);
+  const window = new SequenceWindow(10);
   window.ended(window.take(), false);
   for (let i = 0; i < 1_000; i++) window.ended(window.take(), true);
   expect(window.acknowledged).toBe(9);
@@ -26,7 +26,7 @@ it('a session client keeps a command with an unknown outcome retryable for the n
 });
 
 it('keeps 5,000 commands retryable if they all end with an indeterminate error together', () => {
-  const window = new Window(1);
+  const window = new SequenceWindow(1);
   for (const sequence of Array.from({ length: 5_000 }, () => window.take())) window.ended(sequence, false);
   window.ended(window.take(), true);
   expect(window.acknowledged).toBe(0);

@@ -1,10 +1,13 @@
-import type { CommandNeeds } from '../../contracts/machine-hooks.js';
+import type { CommandNeeds } from '../../../contracts/machine-hooks.js';
 
-/** The short mean covers this much work. It notices at once that commands have become costly. */
+/** The short mean covers the last 50 ms of work, so it rises at once when commands become costly. */
 const shortMs = 50;
-/** Beyond either of these, the long mean halves the weight of its commands. It spans the gaps between costly ones. */
+/**
+ * After this much work or this many commands, the long mean halves the weight of its commands. It covers enough commands
+ * to include a rare costly one, such as one in 500.
+ */
 const long = { ms: 4_000, count: 2_000 };
-/** So many commands of a first burst show what their kind costs. */
+/** The cost of a kind of command counts as known once this many commands of a first burst are measured. */
 const leastCount = 16;
 const leastMs = 0.001;
 
@@ -46,7 +49,7 @@ export class ApplyCost {
     return this.#sinceMark.totalMs;
   }
 
-  /** These commands have together taken `ms`. */
+  /** Adds a measurement: `count` commands have together taken `ms`. */
   add(ms: number, count = 1): void {
     if (this.#short.totalMs >= shortMs || this.#short.count >= long.count) this.#short.scale(0);
     if (this.#long.totalMs >= long.ms || this.#long.count >= long.count) this.#long.scale(0.5);

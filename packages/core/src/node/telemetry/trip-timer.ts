@@ -22,7 +22,7 @@ export class TripTimer {
     return this.#timesMs.length < 2 ? null : second;
   }
 
-  /** The last trip, or the one in progress if that is longer. */
+  /** The time of the last trip, or that of the trip in progress if it is already longer. */
   latestMs(now: number): number {
     const runningMs = this.#index === Number.POSITIVE_INFINITY ? 0 : now - this.#startedAt;
     return Math.max(runningMs, this.#timesMs.at(-1) ?? 0);

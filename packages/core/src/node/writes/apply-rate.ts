@@ -7,7 +7,7 @@ const leastSampleMs = 1_500;
 const halfLifeMs = 10_000;
 
 /** Estimates how long queued commands will wait, from the bytes that were applied since the queue was last empty. */
-export class Backlog {
+export class ApplyRate {
   /** The start of the sample, and the count of applied bytes then; null while nothing is queued. */
   private start: { readonly at: number; readonly bytes: number } | null = null;
   /** Bytes per millisecond; Infinity while unknown. */

@@ -1,11 +1,13 @@
-import type { ContextWith } from '../shared/shared-parts.js';
+import type { ContextWith } from '../../shared/shared-parts.js';
+import { TripTimer } from '../../telemetry/trip-timer.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
-import type { WorkLimit } from './proposal-queue.js';
-import { TripTimer } from './trip-timer.js';
 
-/** The work that a node keeps in the log if no other member writes. */
+/** The state machine's time for the commands that a node keeps in the log, if no other member writes. */
 const windowMs = 400;
-/** Beside other writers, the multiples of the window up to which a node fills the log: for a new call, and at its deadline. */
+/**
+ * If other members write too, a node fills the log up to a multiple of the window. The multiple grows from `first` for a
+ * new call to `last` at the call's deadline: from 200 ms to 1 s.
+ */
 const level = { first: 0.5, last: 2.5 };
 /** The part of the window that is divided equally between the members, so that none is shut out. */
 const equalShare = 1 / 4;
@@ -15,37 +17,37 @@ const timeoutShare = 1 / 5;
 const leastCommits = 4;
 /** The window takes this many commands of a kind that was not measured yet. */
 const firstCommands = 40;
-/** If a commit takes longer, a first burst does not wait for that measurement, which would delay it noticeably. */
+/** If a commit takes longer than this, a first burst does not wait for its kind to be measured, which would delay the burst. */
 const fastCommitMs = 50;
-/** Stalls that are over count as at most this, so that reads still wait about a second at most. */
+/** A past stall of the disk counts as a commit of at most this length, so that reads still wait about a second at most. */
 const maxPastCommitMs = 350;
-/** How long a full window may leave the state machine idle: a share of the work before, up to a limit. */
+/** How long a full window may leave the state machine idle: 5 ms for each 100 ms of earlier work, up to `maxMs`. */
 const idle = { share: 0.05, maxMs: 200 };
+
+/** A limit of the time that the state machine needs for a batch. */
+export interface WorkLimit {
+  readonly maxMs: number;
+  msOf(cost: ApplyCost): number;
+}
 
 export interface Room extends WorkLimit {
   /** The commands have waited for the state machine, and not only for a commit. */
   readonly hasWaited: boolean;
 }
 
-interface ApplyTimes {
-  /** When the last entry ended. */
-  readonly now: number;
-  readonly totalBusyMs: number;
-}
-
 interface Sizes {
   /** The window of a single writer. */
   readonly fullMs: number;
-  /** What keeps the state machine busy. */
+  /** The smallest window that keeps the state machine busy. */
   readonly leastMs: number;
   /** The work of all members up to which this node may fill the log. */
   readonly levelMs: number;
 }
 
 export interface WorkWindowParts extends ContextWith<'driver'> {
-  /** How long a commit takes by the network and the disk, for a node that has yet to time its own. */
+  /** How long a commit takes by the network and the disk, for a node that has not timed a commit yet. */
   expectedCommitMs(): number;
-  /** Whether another member has no window. This node's would then protect nobody, and starve its own callers. */
+  /** Whether another member has no window. This node's window would then protect nobody, and starve its own callers. */
   hasUnboundedWriter(): boolean;
 }
 
@@ -56,19 +58,13 @@ export interface WorkWindowParts extends ContextWith<'driver'> {
  */
 export class WorkWindow {
   readonly costs = new ApplyCosts();
-  /** From the queue to the result. */
-  readonly trip = new TripTimer(8);
-  /** When an entry was last applied. */
-  progressAt = Number.NEGATIVE_INFINITY;
-  /** The total time in which synchronous commands have blocked the event loop. */
-  busyMs = 0;
-  /** From the queue until the entry may be applied here. */
+  /** The time of a commit: from the queue until the entry may be applied here. */
   readonly #commit = new TripTimer(2);
-  /** The same over a longer time, for a disk that stalls now and then. */
+  /** The time of a commit over the last eight commits, which shows a disk that stalls now and then. */
   readonly #slowCommit = new TripTimer(8);
-  /** From then until it is applied, for the entries of all members. */
+  /** The time from an entry's commit until the entry is applied, for the entries of all members. */
   readonly #lag = new TripTimer(1);
-  /** The mean of the entries of all members. */
+  /** The mean cost of an entry, over the entries of all members. */
   readonly #anyEntry = new ApplyCost();
   #appliedIndex = Number.POSITIVE_INFINITY;
   #assumedMs = 0;
@@ -113,8 +109,8 @@ export class WorkWindow {
     const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
     const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
     const wasFull = this.#isFull;
-    // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
-    // committed while the last is applied.
+    // Waiting until half of the window is free keeps the batches large, and each batch costs a sync. However slow the
+    // commands are, the next command is committed while the previous one is applied.
     this.#isFull = ownMs > limitMs / 2 && entries > 1;
     if (this.#isFull) {
       if (!wasFull) for (const cost of this.costs.all) cost.mark();
@@ -144,7 +140,8 @@ export class WorkWindow {
   #shareOf({ fullMs, leastMs, levelMs }: Sizes, othersMs: number): number {
     const { replica, clock } = this.#parts;
     if (othersMs === 0) return fullMs;
-    // The windows explain no such lag, so this member is behind the others. Each of its windows waits for that whole lag.
+    // The members' windows cannot explain a lag of two windows, so this member applies more slowly than the others. Each of
+    // its batches waits for that whole lag, so it gets a larger share.
     const isBehind = this.#lag.latestMs(clock.now()) > 2 * Math.max(windowMs, fullMs);
     const sharedMs = isBehind ? Math.max(fullMs, othersMs) : Math.max(equalShare * fullMs, leastMs);
     // The second limit keeps the window small if the other entries are only a few renewals of leases.
@@ -159,10 +156,8 @@ export class WorkWindow {
 
   /** This node's commands up to `index` are in the leader's log. */
   appended(index: number, takenAt: number): void {
-    if (index <= this.#parts.replica.commit) return;
     this.#commit.start(index, takenAt);
     this.#slowCommit.start(index, takenAt);
-    this.trip.start(index, takenAt);
   }
 
   /** The entries up to `index` may be applied. */
@@ -174,14 +169,11 @@ export class WorkWindow {
   }
 
   /** The entries up to `index` are applied, and took these times. */
-  applied(index: number, durationsMs: readonly number[], { now, totalBusyMs }: ApplyTimes): void {
+  applied(index: number, durationsMs: readonly number[], now: number): void {
     let totalMs = 0;
     for (const ms of durationsMs) totalMs += ms;
     if (durationsMs.length > 0) this.#anyEntry.add(totalMs, durationsMs.length);
     this.#appliedIndex = index;
-    this.progressAt = now;
-    this.busyMs = totalBusyMs;
-    this.trip.reached(index, now);
     this.#lag.reached(index, now);
     if (this.#isFull) this.#parts.driver.wake();
   }
@@ -190,6 +182,5 @@ export class WorkWindow {
   leaderChanged(): void {
     this.#commit.cancel();
     this.#slowCommit.cancel();
-    this.trip.cancel();
   }
 }
