@@ -5,7 +5,7 @@ export const application = [
   {
     name: "the application version rises to the leader's",
     fast: true,
-    file: 'node/apply/control-proposer.ts',
+    file: 'node/control/control-proposer.ts',
     find: '[replica.id, ...replica.others()].map((id) => versionOf(id) ?? 1)',
     replace: '[replica.id].map((id) => versionOf(id) ?? 1)',
     only: deploys,
@@ -33,7 +33,7 @@ export const application = [
   },
   {
     name: 'a persistent state machine loses the application version at a restart',
-    file: 'node/apply/replay.ts',
+    file: 'node/apply/recover-state.ts',
     find: 'if (entry.type === EntryType.control) runner.replayControl(entry);',
     replace: 'void runner;',
     plan: { only: ['deploys', 'crashes'], settings: { durableMachines: true }, tuning: { snapshotThreshold: 100_000 } },
@@ -46,7 +46,7 @@ export const application = [
     replace: '',
     also: [
       {
-        file: 'node/apply/control-proposer.ts',
+        file: 'node/control/control-proposer.ts',
         find: 'wakeTime - replica.leadership!.clusterTime(now)',
         replace: 'wakeTime - now',
       },

@@ -42,7 +42,7 @@ export const sessions = [
   {
     name: 'the sessions of an installed snapshot are left out',
     fast: true,
-    file: 'node/apply/applier.ts',
+    file: 'node/apply/restorer.ts',
     find: 'await sessions.restore(state.sessions);',
     replace: 'for await (const _ of state.sessions) void sessions;',
     only: ['crashes', 'partitions'],
@@ -50,7 +50,7 @@ export const sessions = [
   {
     name: 'a restart finds the sessions of the snapshot only, where the state machine is further',
     fast: true,
-    file: 'node/apply/replay.ts',
+    file: 'node/apply/recover-state.ts',
     find: 'await replaySessions(parts, sessions, snapshotIndex + 1, applied);',
     replace: 'void replaySessions;',
     only: ['crashes', 'stops'],

@@ -40,7 +40,7 @@ export const snapshots = [
   },
   {
     name: 'an installed snapshot does not reach the state machine',
-    file: 'node/apply/applier.ts',
+    file: 'node/apply/restorer.ts',
     find: 'await runner.restore(state.machine, snapshot.metadata, machineCalls);',
     replace: 'void machineCalls;',
     only: ['crashes', 'partitions'],

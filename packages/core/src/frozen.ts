@@ -12,8 +12,8 @@ export { applicationVersionOf, checkPartVersions } from './node/config/applicati
 export { AttachedValue, attachmentAt, decodeAsAttached } from './node/encoding/attachments.js';
 export { jsonTextOf } from './node/encoding/codecs.js';
 export { fromLogForm, type ReceivedCommand, toLogForm } from './node/encoding/log-form.js';
-export { type Holding, Holdings } from './node/holdings.js';
 export { Emitter, type EventListener } from './node/loop/emitter.js';
+export { type Holding, Holdings } from './node/runtime/holdings.js';
 export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js';
 export { clusterUuidOfBackup } from './offline/backup-format.js';
 export { isGeneratedId, openingNumbers } from './sessions/session-table.js';

@@ -19,10 +19,10 @@ export { plainCopy } from './contracts/plain-copy.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
 export { messageOverheadBytes } from './log/message-limit.js';
-export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
 export { methodTypeProblems } from './node/config/machine-methods.js';
-export { countFailedCalls, failStart, maxCommandBytesOf } from './node/internal-calls.js';
+export { UnknownCommand } from './node/divergence/own-calls.js';
+export { countFailedCalls, failStart, maxCommandBytesOf } from './node/helpers/internal-calls.js';
 export { stoppedDuringStart } from './node/lifecycle.js';
 export { within } from './node/loop/with-deadline.js';
 export { type Content, contentOf, restoreMarker } from './offline/content.js';

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
-import type { ChorePace } from '../util/chore-pace.js';
+import type { TimeSlicer } from '../util/time-slicer.js';
 import { chunkKey, chunkOffset, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from './keys.js';
 import { corruptRecord, encodeRecord, frame, isCorruption, unframe } from './record.js';
 
@@ -38,7 +38,7 @@ export class SnapshotStore {
   constructor(
     private readonly storage: Storage,
     private readonly turn: () => Promise<void> = () => Promise.resolve(),
-    readonly pace?: ChorePace,
+    readonly slicer?: TimeSlicer,
   ) {}
 
   /** Stores a chunk. It becomes durable with the pointer record, or is removed at the next start. */
@@ -99,7 +99,7 @@ export class SnapshotStore {
     const { size, checksum, index } = snapshot.metadata;
     let offset = 0;
     let crc = 0;
-    const pause = this.pace?.begin();
+    const pause = this.slicer?.begin();
     const read = this.reader(snapshot, streamedAtOnce);
     while (offset < size) {
       const data = await read(offset);
@@ -125,7 +125,7 @@ export class SnapshotStore {
   /** Removes the chunks of a snapshot of about `size` bytes. */
   async remove(key: SnapshotKey, size: number): Promise<void> {
     let from = 0;
-    const pause = this.pace?.begin();
+    const pause = this.slicer?.begin();
     for (; from + removedAtOnce < size; from += removedAtOnce) {
       await this.storage.batch([removal(key, from, from + removedAtOnce)]);
       await this.turn();
@@ -138,7 +138,7 @@ export class SnapshotStore {
   /** Ends a removal in progress early; the next start finishes it. */
   stop(): void {
     this.stopped = true;
-    this.pace?.hurry();
+    this.slicer?.hurry();
   }
 
   /** Removes the chunks of all snapshots except `kept`, which crashes left behind. */

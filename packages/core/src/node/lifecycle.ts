@@ -3,55 +3,25 @@ import type { NodeState, StopOptions } from '../api/types.js';
 import { RaftError, TimeoutError } from '../contracts/errors.js';
 import { silentLogger } from '../contracts/logger.js';
 import { openStorage } from '../disk/open-storage.js';
-import { toNumber } from '../util/invalid-argument.js';
 import { ignoringFailure, releaseAll } from '../util/release.js';
 import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
 import type { HealthMonitor } from './health/monitor.js';
 import { type ReplayProgress, why } from './health/why.js';
-import { Holdings } from './holdings.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
 import { NodeEnd, warnOfFailure } from './node-end.js';
-import { announceStop, concernsLeader, departureMsOf } from './runtime/announce-stop.js';
-import { drain } from './runtime/drain.js';
+import { type StoppingNode, type StopTimes, stopTimesOf, windDown } from './runtime/graceful-stop.js';
+import { Holdings } from './runtime/holdings.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
-import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js';
+import { takeStopSnapshot } from './runtime/stop-snapshot.js';
 import { MachineCalls } from './telemetry/machine-calls.js';
 
-const stopTimeoutMs = 5_000;
-/** A longer timeout, such as Infinity, could not be divided between the steps of a stop. */
-const longestStopMs = 2 ** 31 - 1;
-/** How long a leader delays its transfer for queued commands that only it may append. No leader task runs meanwhile. */
-const leaderBoundMs = 500;
 /** How long a stop waits for a transport that is still starting. */
 const transportStartMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
-
-/** The time limits of one stop, in milliseconds. A `timeoutMs` of 0 makes it abrupt. */
-interface StopTimes {
-  readonly timeoutMs: number;
-  readonly releaseAfterMs: number | undefined;
-  /**
-   * The caller's limit for leaving the cluster (`leaveOnStop`). Infinite unless the caller has passed `timeoutMs`, so
-   * that the default timeout does not cut the removal short.
-   */
-  readonly leaveMs: number;
-}
-
-function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: StopOptions): StopTimes {
-  const wantedMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
-  const timeoutMs = Math.min(wantedMs, longestStopMs);
-  return {
-    timeoutMs,
-    // Only a number counts. Converting `false` or an empty environment variable would give 0, and the stop would then
-    // release locks that are in use.
-    releaseAfterMs: typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined,
-    leaveMs: given === undefined ? Number.POSITIVE_INFINITY : timeoutMs,
-  };
-}
 
 /** @internal */
 export function stoppedDuringStart(nodeId: string): RaftError {
@@ -71,9 +41,11 @@ export class Lifecycle<C, R, Q, A> {
   private loaded: Runtime<C, R, Q, A> | null = null;
   private replay: ReplayProgress | null = null;
   private starting: Promise<void> | null = null;
+  /** True until `starting` settles. The node is already `running` while its transport starts. */
   private isOpening = false;
   /** Aborts when the start is to wait no longer for its transport. */
   private readonly abandonment = new AbortController();
+  /** What `stop` returns. A stop can begin during the start, and a failure during the stop, so these promises can overlap. */
   private closing: Promise<void> | null = null;
   /** The shutdown after a failure. */
   private shuttingDown: Promise<void> | null = null;
@@ -161,10 +133,8 @@ export class Lifecycle<C, R, Q, A> {
   failStart(error: RaftError): void {
     if (this.current !== 'created') return;
     this.failureReason = error;
-    this.current = 'failed';
-    this.holdings.fail(this.stoppedError());
-    this.emitter.close();
-    this.ending.reached(error);
+    this.markFailed();
+    this.ended(error);
   }
 
   stop(options?: StopOptions): Promise<void> {
@@ -249,11 +219,9 @@ export class Lifecycle<C, R, Q, A> {
     } catch (error) {
       this.failureReason ??= RaftError.from(error);
       const why = this.failureReason;
-      this.current = 'failed';
-      this.holdings.fail(this.stoppedError());
+      this.markFailed();
       if (isOpen) await (this.shuttingDown ?? this.unlessItHangs(this.shutDown(why))).catch(() => {});
-      this.emitter.close();
-      this.ending.reached(this.closing !== null && why.code === 'RAFT_STOPPED' ? null : why);
+      this.ended(this.closing !== null && why.code === 'RAFT_STOPPED' ? null : why);
       throw why;
     } finally {
       this.isOpening = false;
@@ -302,12 +270,16 @@ export class Lifecycle<C, R, Q, A> {
     if (this.current === 'created') {
       this.current = 'stopped';
       this.holdings.end(this.stoppedError());
-      this.emitter.close();
-      this.ending.reached(null);
+      this.ended(null);
     }
     const runtime = this.loaded;
-    runtime?.store.pace?.hurry();
-    const snapshotMs = this.current === 'running' && times.timeoutMs > 0 ? await this.windDown(times) : 0;
+    runtime?.store.slicer?.hurry();
+    const node: StoppingNode = {
+      holdings: this.holdings,
+      isRunning: () => this.current === 'running',
+      staysMember: () => this.staysMember,
+    };
+    const snapshotMs = node.isRunning() && times.timeoutMs > 0 ? await windDown(runtime!, node, times) : 0;
     if (this.current !== 'running') {
       // If the node has failed, that shutdown may still be closing the storage.
       await this.shuttingDown;
@@ -324,48 +296,6 @@ export class Lifecycle<C, R, Q, A> {
       this.ending.reached(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
       throw error;
     }
-  }
-
-  /**
-   * The graceful phase of a stop. Waits for held locks, leases and jobs, ends the leader tasks, transfers leadership,
-   * waits for pending requests, and leaves the cluster. Returns the time that is left for a last snapshot.
-   */
-  private async windDown({ timeoutMs, releaseAfterMs, leaveMs }: StopTimes): Promise<number> {
-    const { clock } = this.options;
-    const reason = new RaftError('RAFT_STOPPED', `node ${this.nodeId} is stopping`);
-    const handOver = this.holdings.windDown(reason, clock, { timeoutMs, releaseAfterMs });
-    if (handOver !== undefined) await handOver;
-    if (this.current !== 'running') return 0;
-    // Reserve time for the last snapshot. Without a quorum, pending requests would use up the whole timeout.
-    const reservedMs = needsStopSnapshot(this.loaded!) ? timeoutMs / 5 : 0;
-    const deadline = clock.now() + timeoutMs - reservedMs;
-    // The promise rejects only if the node fails meanwhile, which `close` handles.
-    await this.loaded!.leaderService.taskDrain.beforeStop(timeoutMs - reservedMs).catch(() => {});
-    const passed = this.live?.proposals.leaderBoundPassed(
-      Math.min(leaderBoundMs, Math.max(0, deadline - clock.now()) / 2),
-    );
-    if (passed !== undefined) await passed.catch(() => {});
-    const leftMs = deadline - clock.now();
-    if (this.current === 'running') await this.transferLeadership(timeoutMs);
-    const isRunning = (): boolean => this.current === 'running';
-    const snapshotMs = await drain(this.loaded!, clock, { timeoutMs: leftMs, reservedMs }, isRunning);
-    await this.depart(timeoutMs, leaveMs);
-    return snapshotMs;
-  }
-
-  /**
-   * Tells the leader that this member is stopping and, with `leaveOnStop`, asks to be removed. This is the last step of
-   * the graceful phase, because a removed member can complete no request.
-   */
-  private async depart(timeoutMs: number, leaveMs: number): Promise<void> {
-    const { clock, leaveOnStop } = this.options;
-    const leaves = leaveOnStop === true && !this.staysMember;
-    if (this.current !== 'running' || !concernsLeader(this.loaded!, leaves)) return;
-    const limitMs = departureMsOf(this.loaded!, leaves, timeoutMs, leaveMs);
-    const deadline = clock.now() + limitMs;
-    await announceStop(this.loaded!, leaves, limitMs, () => this.current === 'running');
-    // Another stopping member may have made this one the leader meanwhile.
-    if (this.current === 'running' && clock.now() < deadline) await this.transferLeadership(deadline - clock.now());
   }
 
   private async end(runtime: Runtime<C, R, Q, A>): Promise<void> {
@@ -388,23 +318,13 @@ export class Lifecycle<C, R, Q, A> {
     }
   }
 
-  /** A graceful stop transfers leadership, so that the others need not wait for an election timeout. */
-  private async transferLeadership(timeoutMs: number): Promise<void> {
-    if (this.loaded?.replica.leadership === null) return;
-    const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
-    await this.loaded!.leaderService.transfers.transferNow(null, limit).catch((error: unknown) => {
-      this.options.logger.info({ reason: RaftError.from(error).message }, 'stopping without transferring leadership');
-    });
-  }
-
   /** Fail-stop: logs the reason, rejects all pending requests and closes. */
   private fail(error: RaftError): void {
     if (this.current !== 'running' && this.current !== 'starting') return;
     this.failureReason = error;
     this.options.logger.error({ err: error }, 'the node has failed and is stopping');
     if (this.current === 'starting') return;
-    this.current = 'failed';
-    this.holdings.fail(this.stoppedError());
+    this.markFailed();
     this.health.stop();
     const isReported =
       this.options.logger !== silentLogger || this.emitter.listenerCount('node.failed') > 0 || this.ending.isAwaited;
@@ -415,6 +335,18 @@ export class Lifecycle<C, R, Q, A> {
     // A shutdown that hangs rejects `stop`. The program may never call `stop`, so the rejection is also handled here.
     void this.shuttingDown.catch(() => {}).then(() => this.ending.reached(error));
     this.closing = this.shuttingDown;
+  }
+
+  /** Call it once `failureReason` is set. From now on, calls are rejected, and held locks and jobs are abandoned. */
+  private markFailed(): void {
+    this.current = 'failed';
+    this.holdings.fail(this.stoppedError());
+  }
+
+  /** The last step of a node that has never run: no further event is emitted, and `closed` settles. */
+  private ended(failure: RaftError | null): void {
+    this.emitter.close();
+    this.ending.reached(failure);
   }
 
   private async shutDown(why: RaftError): Promise<void> {

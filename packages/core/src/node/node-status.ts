@@ -23,7 +23,7 @@ import { clusterInfo } from './monitoring/cluster-info.js';
 import { type ReadLogOptions, readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
-import { Reports } from './reports.js';
+import { Reports } from './runtime/reports.js';
 
 /**
  * The key of the timeouts of calls that give none. `@raft/etcd-api` reads it with any version of the core. It is a symbol,

@@ -31,7 +31,6 @@ import { having } from '../util/optional-methods.js';
 import type { NodeCode } from './config/machine-code.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { sharesMemory } from './encoding/codecs.js';
-import type { Holdings } from './holdings.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { Lifecycle } from './lifecycle.js';
 import { timeoutOf } from './loop/pending-calls.js';
@@ -43,6 +42,7 @@ import { IndexCall } from './reads/read-index.js';
 import { checkIndex, isConsistency, readSettingsOf } from './reads/read-options.js';
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
 import { type WatchBatch, type WatchOptions, watchState } from './reads/watch.js';
+import type { Holdings } from './runtime/holdings.js';
 import type { Runtime } from './runtime/runtime.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
@@ -172,7 +172,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /** @internal Runs snapshots and backups at full speed from now on, because a stop will follow. */
   hurry(): void {
-    this.lifecycle.runtime?.store.pace?.hurry();
+    this.lifecycle.runtime?.store.slicer?.hurry();
   }
 
   /**

@@ -3,6 +3,8 @@ export { BaseStorage, type MaintainedStorage } from './base.js';
 export { checksum } from './checksum.js';
 export { type Claim, claim, claimName, syncDirectory, syncFile } from './claim.js';
 export { descriptorsOf } from './descriptors.js';
+// Released stores import it as `Pace`, and today's stores must load with a released core.
+export { DiskSpeed as Pace } from './disk-speed.js';
 export { makeDirectoryDurably, replaceDurably, syncNames } from './durable-files.js';
 export type { KeyRange, StorageEngine, StoredRecord } from './engine.js';
 export { StoreErrors, type Trouble } from './errors.js';
@@ -12,7 +14,6 @@ export { andThen, chainResult, explained, type MaybePromise, translateErrors } f
 export { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from './options.js';
 export { chown, otherOwnerAdvice } from './other-owner.js';
 export { type Ownership, own } from './owner.js';
-export { Pace } from './pace.js';
 export { type PointOp, rangesOf, toPointOps } from './point-ops.js';
 export { RecoverableStorage } from './recoverable.js';
 export { seal, unseal } from './sealed.js';

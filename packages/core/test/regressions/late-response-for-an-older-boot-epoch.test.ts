@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { memoryStorage, type RaftError } from '../../src/index.js';
 import { votersOnly } from '../../src/log/configuration.js';
-import { Admission } from '../../src/node/identity/admission-client.js';
+import { AdmissionClient } from '../../src/node/identity/admission-client.js';
 import { AdmissionServer } from '../../src/node/identity/admission-server.js';
 import { KnownBoots } from '../../src/node/identity/known-boots.js';
 import type { AdmissionRequest, AdmissionResponse } from '../../src/node/loop/peer-payloads.js';
@@ -20,7 +20,7 @@ it("a node ignores a peer's late rejection of its previous boot epoch, but fails
   const life = { name: 'data.4.run', boot: 4, previous: null, admitted: () => {} };
   const configuration = votersOnly(['a', 'b', 'c'].map((id) => ({ ...addressOf(id), incarnation: '' })));
   const log = { lastIndex: 1, promised: null, termAt: () => 1 };
-  const admission = new Admission(
+  const admission = new AdmissionClient(
     contextWith({
       capabilities,
       replica: { id: 'a', admitted: true, configuration, log, term: 2, others: () => ['b'] },

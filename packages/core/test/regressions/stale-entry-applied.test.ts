@@ -4,7 +4,7 @@ import type { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { type AppliedEntry, EntryBlock, EntryType, type StateMachine, systemClock } from '../../src/index.js';
 import { RaftLog } from '../../src/log/raft-log.js';
 import { Applier } from '../../src/node/apply/applier.js';
-import { StateHashes } from '../../src/node/apply/state-hashes.js';
+import { StateHashes } from '../../src/node/divergence/state-hashes.js';
 import { jsonCodec, rawCodec } from '../../src/node/encoding/codecs.js';
 import { AppliedIndex } from '../../src/node/loop/applied-index.js';
 import type { Instrumentation } from '../../src/node/telemetry/instrumentation.js';

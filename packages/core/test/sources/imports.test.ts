@@ -21,7 +21,7 @@ const layers = [
   ['node/limits', 'node/telemetry'],
   ['node/shared'],
   ['node/writes/work-limit'],
-  ['node/writes', 'node/reads'],
+  ['node/writes', 'node/reads', 'node/divergence', 'node/control'],
   ['node/apply'],
   ['node/snapshots'],
   ['node/repair', 'node/identity'],

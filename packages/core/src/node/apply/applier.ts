@@ -3,12 +3,13 @@ import { RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
-import { splitState } from '../../disk/snapshot-format.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
+import type { ReplayGuard } from '../divergence/replay-guard.js';
+import type { StateHashes } from '../divergence/state-hashes.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { slowCallMs } from '../telemetry/slow-calls.js';
@@ -18,8 +19,7 @@ import { type Capture, Capturer, type Position } from './capturer.js';
 import { withDiskAdvice } from './disk-advice.js';
 import { resultAtOf } from './machine-errors.js';
 import type { MachineRunner } from './machine-runner.js';
-import type { ReplayGuard } from './replay-guard.js';
-import type { StateHashes } from './state-hashes.js';
+import { Restorer } from './restorer.js';
 
 /** How long applying may block the event loop before it yields to timers and sockets. */
 const sliceMs = 10;
@@ -62,11 +62,8 @@ export interface ApplierParts<C, R, Q, A>
 export class Applier<C, R, Q, A> {
   private readonly timer: ApplyTimer;
   private target = 0;
-  /** A persistent state machine has already applied the entries up to here; only the sessions replay them. */
+  /** A persistent state machine has already applied the entries up to this index, and only the sessions replay them. */
   private machineApplied = 0;
-  private restore: StoredSnapshot | null = null;
-  /** The log was replaced by a snapshot that is not durable yet: nothing is applied until it is restored. */
-  private awaitsRestore = false;
   private captures: CaptureRequest[] = [];
   private readonly tasks: (() => Promise<void>)[] = [];
   private running: Promise<void> | null = null;
@@ -76,6 +73,7 @@ export class Applier<C, R, Q, A> {
   /** Set by `finish`: entries that are committed from then on are not applied. */
   private isFinishing = false;
   private readonly capturer: Capturer;
+  private readonly restorer: Restorer<C, R>;
   private yieldsAt = 0;
   /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
   private exclusiveUntil = 0;
@@ -83,6 +81,7 @@ export class Applier<C, R, Q, A> {
 
   constructor(private readonly parts: ApplierParts<C, R, Q, A>) {
     this.capturer = new Capturer(parts);
+    this.restorer = new Restorer(parts, this.capturer, () => this.stopped);
     this.timer = new ApplyTimer(parts.clock);
   }
 
@@ -137,13 +136,12 @@ export class Applier<C, R, Q, A> {
 
   /** A snapshot is about to replace the log; `restoreFrom` follows. */
   holdForRestore(): void {
-    this.awaitsRestore = true;
+    this.restorer.isInstalling = true;
   }
 
   /** Replaces the state machine's state with an installed snapshot. */
   restoreFrom(snapshot: StoredSnapshot): void {
-    this.awaitsRestore = false;
-    this.restore = snapshot;
+    this.restorer.installed(snapshot);
     this.target = Math.max(this.target, snapshot.metadata.index);
     this.run();
   }
@@ -175,8 +173,7 @@ export class Applier<C, R, Q, A> {
 
   private get hasWork(): boolean {
     if (this.stopped) return false;
-    if (this.restore !== null) return true;
-    if (this.awaitsRestore) return false;
+    if (this.restorer.holdsEntries) return this.restorer.pending !== null;
     return this.hasRequests || this.parts.applied.current < this.target;
   }
 
@@ -218,7 +215,7 @@ export class Applier<C, R, Q, A> {
   private applyAtOnce(): Promise<void> | undefined {
     const { clock, applied, log } = this.parts;
     const until = clock.now() + sliceMs;
-    while (this.hasWork && this.restore === null && !this.hasRequests && !applied.hasQueries) {
+    while (this.hasWork && !this.restorer.holdsEntries && !this.hasRequests && !applied.hasQueries) {
       const block = log.cache.holding(applied.current + 1);
       if (block === undefined) return undefined;
       const rest = this.applyBlock(block, this.target);
@@ -231,7 +228,7 @@ export class Applier<C, R, Q, A> {
     await first;
     this.yieldsAt = this.parts.clock.now() + sliceMs;
     while (this.hasWork) {
-      if (this.restore !== null) await this.restoreNow(this.restore);
+      if (this.restorer.pending !== null) await this.restorer.restore((snapshot) => this.restored(snapshot));
       else if (this.captures.length > 0) await this.captureNow();
       else if (this.tasks.length > 0) await this.runTask(this.tasks.shift()!);
       else await this.applyNext();
@@ -273,7 +270,7 @@ export class Applier<C, R, Q, A> {
     const cached = log.cache.from(next, maxEntries, maxBytes);
     if (cached !== undefined) return cached;
     const blocks = await durable.read(next, maxEntries, maxBytes);
-    if (blocks.length > 0 || this.restore !== null || this.awaitsRestore || this.stopped) return blocks;
+    if (blocks.length > 0 || this.restorer.holdsEntries || this.stopped) return blocks;
     throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is committed but missing from the log`);
   }
 
@@ -289,7 +286,7 @@ export class Applier<C, R, Q, A> {
     for (const block of await this.nextBlocks()) {
       while (this.parts.applied.current < Math.min(block.lastIndex, limit)) {
         if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
-        if (this.stopped || this.restore !== null || this.awaitsRestore) return;
+        if (this.stopped || this.restorer.holdsEntries) return;
         await this.applyBlock(block, limit);
         await this.yieldIfDue();
       }
@@ -437,29 +434,15 @@ export class Applier<C, R, Q, A> {
     return sessions.replay(entry, resultAtOf(stateMachine)) as Promise<R>;
   }
 
-  private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
-    const { sessions, store, applied, proposals, onRestored, runner, machineCalls } = this.parts;
-    await this.capturer.closeStreams();
-    const state = await splitState(store.stream(snapshot));
-    await sessions.restore(state.sessions);
-    await applied.holdAfterQueries();
-    if (this.stopped) return;
-    runner.setVersion(state.applicationVersion);
-    await runner.restore(state.machine, snapshot.metadata, machineCalls);
-    runner.warnOfRestoredState();
-    runner.changedAt = snapshot.metadata.index;
-    runner.outcomes.startAfter(snapshot.metadata.index);
-    runner.readWakeTime();
-    this.parts.replayGuard?.restored();
+  /** Continues after the entries that the restored snapshot covers. */
+  private restored(snapshot: SnapshotMetadata): void {
+    const { applied, proposals, onRestored } = this.parts;
     this.machineApplied = 0;
     this.timer.busyMs = 0;
-    this.parts.stateHashes.startAt(snapshot.metadata.index);
-    if (this.restore === snapshot) this.restore = null;
-    const { index, clusterTime } = snapshot.metadata;
-    this.clusterTime = clusterTime;
-    proposals.skipped(index);
-    applied.advance(index);
-    onRestored(snapshot.metadata);
+    this.clusterTime = snapshot.clusterTime;
+    proposals.skipped(snapshot.index);
+    applied.advance(snapshot.index);
+    onRestored(snapshot);
   }
 
   private checkpoint(position: Position): Promise<Capture> {

@@ -1,15 +1,15 @@
 import type { Clock } from '../../contracts/clock.js';
 
-/** How long the entries of one block may block the event loop. A pause within a block costs more than one between two. */
+/** How long the entries of one block may block the event loop. A pause within a block costs more than a pause between two blocks. */
 const blockSliceMs = 20;
 
 /** Times the entries that the applier runs, with one reading of the clock for each. */
 export class ApplyTimer {
   /** The time that entries have blocked the event loop, since it was last set to 0. */
   busyMs = 0;
-  /** The same time since the node's start. */
+  /** The time that entries have blocked the event loop since the node's start. */
   totalBusyMs = 0;
-  /** When the last entry ended, or the current one began. */
+  /** When the last entry ended, or the current entry began. */
   now = 0;
   #pausesAt = 0;
   #durationsMs: number[] = [];
@@ -17,7 +17,7 @@ export class ApplyTimer {
   constructor(private readonly clock: Clock) {}
 
   /**
-   * Whether to pause within a block. Its entries can together take long enough to delay heartbeats, or fill the heap
+   * Whether to pause within a block. A block's entries can together take long enough to delay heartbeats, or fill the heap
    * with their results.
    */
   get isOverdue(): boolean {
@@ -29,12 +29,12 @@ export class ApplyTimer {
     this.#pausesAt = this.now + blockSliceMs;
   }
 
-  /** The time since the last entry belongs to none. */
+  /** Restarts the timing after a pause, so that the pause does not count towards the next entry. */
   resume(): void {
     this.now = this.clock.now();
   }
 
-  /** Returns how long it took. */
+  /** Returns how long the entry took. */
   entryEnded(kind: 'synchronous' | 'asynchronous'): number {
     const startedAt = this.now;
     this.now = this.clock.now();

@@ -13,6 +13,8 @@ import { RestoreStream } from '../../util/restore-stream.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
+import { Outcomes } from '../divergence/outcomes.js';
+import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from '../divergence/own-calls.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
@@ -20,8 +22,6 @@ import { type SlowCalls, slowCallMs } from '../telemetry/slow-calls.js';
 import { diskAdvice } from './disk-advice.js';
 import { describeFailure, type MethodCall, methodFailure } from './machine-errors.js';
 import { MachineWarnings } from './machine-warnings.js';
-import { Outcomes } from './outcomes.js';
-import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
 
 /** What runs for an entry: a method of the state machine, or `decode` of its codec. */
 type EntryMethod = MethodCall['method'] | 'decode';

@@ -4,7 +4,7 @@ import type { Identity } from '../../disk/identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable, notDialable } from '../../log/member-checks.js';
-import type { Admission } from '../identity/admission-client.js';
+import type { AdmissionClient } from '../identity/admission-client.js';
 import type { Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { PeerReport, Place } from '../loop/peer-payloads.js';
@@ -28,12 +28,12 @@ import { Search } from './search.js';
 export interface BootstrapperParts
   extends ContextWith<'driver' | 'peerRpc'>,
     Pick<AddressBookParts, 'isReached' | 'lostSince'>,
-    Pick<PeerContactParts, 'carrier' | 'isSuperseded' | 'knowsLater' | 'onLost' | 'onFound'> {
+    Pick<PeerContactParts, 'underlyingTransport' | 'isSuperseded' | 'knowsLater' | 'onLost' | 'onFound'> {
   readonly identity: Identity;
   readonly held: HeldStart | null;
   readonly leaderRpc: LeaderRpc;
   readonly automaticChanges: AutomaticChanges;
-  readonly admission: Admission;
+  readonly admission: AdmissionClient;
   onRestoredPeer(id: string): void;
   onHealthChanged(): void;
   onRemoved(): void;

@@ -9,7 +9,7 @@ const patienceMs = 3_000;
 
 export interface DialBackParts extends Pick<NodeContext, 'clock' | 'options' | 'replica'> {
   /** The transport itself, which holds nothing back. */
-  readonly carrier: Pick<Transport, 'send'>;
+  readonly underlyingTransport: Pick<Transport, 'send'>;
   readonly members: Pick<AddressBook, 'awaitsAnswer' | 'hasAnswered'>;
   /** Whether the member has accepted connections for long, and has not answered. */
   isSilent(id: string): boolean;
@@ -45,12 +45,12 @@ export class DialBack {
   }
 
   send(to: string, message: Message): void {
-    const { carrier, members, clock, isSilent } = this.#parts;
+    const { underlyingTransport, members, clock, isSilent } = this.#parts;
     if (!members.awaitsAnswer(to)) {
       if (this.#held.size > 0) this.#release(to);
       this.#pass(to, message);
     } else if (isHarmless(message)) {
-      carrier.send(to, message);
+      underlyingTransport.send(to, message);
     } else {
       const held = this.#held.get(to) ?? { messages: [], since: clock.now() };
       this.#held.set(to, held);
@@ -95,11 +95,11 @@ export class DialBack {
 
   /** A member that follows another leader still gets other requests, from which a removed node learns of its removal. */
   #pass(to: string, message: Message): void {
-    const { carrier, replica, followsAnother, checksBoots } = this.#parts;
+    const { underlyingTransport, replica, followsAnother, checksBoots } = this.#parts;
     const isWithheld =
       followsAnother(to) && (leads(message) || (relaysAdmission(message, replica.id) && checksBoots(to)));
     if (isWithheld) this.#probe(to);
-    else carrier.send(to, message);
+    else underlyingTransport.send(to, message);
   }
 
   #probe(id: string): void {

@@ -1,7 +1,7 @@
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Message } from '../../contracts/messages.js';
 import type { Sender, Transport } from '../../contracts/transport.js';
-import type { Admission } from '../identity/admission-client.js';
+import type { AdmissionClient } from '../identity/admission-client.js';
 import { type ProbeReport, type ProbeRequest, Probes, type SentProbe, type StartingNode } from '../identity/probes.js';
 import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -16,9 +16,9 @@ import { UnawareMembers } from './unaware-members.js';
 
 export interface PeerContactParts extends ContextWith<'peerRpc'>, Pick<ListedAddressesParts, 'discoveredPeers'> {
   /** The transport itself, which holds nothing back. */
-  readonly carrier: Pick<Transport, 'send'>;
+  readonly underlyingTransport: Pick<Transport, 'send'>;
   readonly members: AddressBook;
-  readonly admission: Pick<Admission, 'answeredProbe'>;
+  readonly admission: Pick<AdmissionClient, 'answeredProbe'>;
   ownAddress(): Place;
   held(): PeerReport['held'];
   /** Whether this node ignores the peer's boot, because it knows a later one. */

@@ -1,6 +1,6 @@
 import type { HealthFinding } from '../../api/health.js';
-import type { DifferingMembers } from '../apply/differing-members.js';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
+import type { DifferingMembers } from '../divergence/differing-members.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { certificatesCheck, type TlsListener } from './checks/certificates.js';

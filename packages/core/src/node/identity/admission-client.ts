@@ -32,7 +32,7 @@ interface PeerView extends Electorate, Pick<AdmissionResponse, 'term' | 'incarna
  * node that starts from an old copy of its data, or from other storage (another incarnation) than they know. See
  * docs/internals/identity.md.
  */
-export class Admission {
+export class AdmissionClient {
   private readonly responses = new Map<string, AdmissionResult>();
   /** The voters as each peer reported them, with the peer's term. */
   private readonly configurations = new Map<string, PeerView>();

@@ -5,7 +5,7 @@ import type { ConsensusMessage, MessageType } from '../../contracts/messages.js'
 import type { LocalIdentity, Sender } from '../../contracts/transport.js';
 import type { Boot, Identity } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
-import { Admission } from './admission-client.js';
+import { AdmissionClient } from './admission-client.js';
 import { AdmissionServer, type AdmissionServerParts } from './admission-server.js';
 import { KnownBoots } from './known-boots.js';
 import { OwnBoot } from './own-boot.js';
@@ -30,7 +30,7 @@ function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
  */
 export class PeerGate {
   readonly knownBoots: KnownBoots;
-  readonly admission: Admission;
+  readonly admission: AdmissionClient;
   private readonly life: OwnBoot;
 
   constructor(private readonly parts: PeerGateParts) {
@@ -39,7 +39,7 @@ export class PeerGate {
     this.knownBoots = new KnownBoots(parts);
     new AdmissionServer({ ...parts, knownBoots: this.knownBoots });
     this.life = new OwnBoot(identity, { ...parts, onRaised: () => this.admission.askAgain() });
-    this.admission = new Admission({ ...parts, life: this.life, formerly: identity.formerly });
+    this.admission = new AdmissionClient({ ...parts, life: this.life, formerly: identity.formerly });
   }
 
   /** The identity that the transport sends in its handshakes. */

@@ -1,5 +1,5 @@
 import type { PartVersions } from '../../contracts/machine-hooks.js';
-import type { WallOffset } from '../apply/clock-proposer.js';
+import type { WallOffset } from '../control/clock-proposer.js';
 import type { Introduction } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ClockSkew } from './clock-skew.js';

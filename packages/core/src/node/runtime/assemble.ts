@@ -7,15 +7,15 @@ import type { Identity } from '../../disk/identity.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
-import { CatchUpCheck } from '../apply/catch-up-check.js';
-import { ClockProposer } from '../apply/clock-proposer.js';
-import { ConsistencyCheck } from '../apply/consistency-check.js';
-import { ControlProposer } from '../apply/control-proposer.js';
-import { DifferingMembers } from '../apply/differing-members.js';
-import { OutcomeCheck } from '../apply/outcome-check.js';
-import { StateHashes } from '../apply/state-hashes.js';
 import { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import type { NodeContext } from '../context/context.js';
+import { ClockProposer } from '../control/clock-proposer.js';
+import { ControlProposer } from '../control/control-proposer.js';
+import { CatchUpCheck } from '../divergence/catch-up-check.js';
+import { ConsistencyCheck } from '../divergence/consistency-check.js';
+import { DifferingMembers } from '../divergence/differing-members.js';
+import { OutcomeCheck } from '../divergence/outcome-check.js';
+import { StateHashes } from '../divergence/state-hashes.js';
 import { PeerGate } from '../identity/peer-gate.js';
 import { LeaderService } from '../leadership/leader-service.js';
 import { PromisedStickiness } from '../leadership/lease-promise.js';
@@ -210,7 +210,7 @@ function withState<C, R, Q, A>(
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
     onApplied: (index) => {
       replica.applied(index);
-      below.store.pace?.markBusy();
+      below.store.slicer?.markBusy();
       // Take no snapshot during the replay check: it would persist a state that may still prove wrong.
       if (index > (replayGuard?.checksThrough ?? 0)) snapshots.consider(index);
       below.versionGate.poll();
@@ -319,7 +319,7 @@ function withCluster<C, R, Q, A>(
     onRestoredPeer: (id) => leaderService.autopilot.expedite(id),
     isReached: (id) => nodeMonitor.peers.isReached(id),
     lostSince: (id) => nodeMonitor.peers.lossOf(id)?.since ?? null,
-    carrier: options.transport,
+    underlyingTransport: options.transport,
     knowsLater: ({ id, life, boot, previous }) =>
       below.peerGate.knownBoots.knowsLater(parseBootId(id, life), boot, previous),
     isSuperseded: (peer) => below.peerGate.knownBoots.isSuperseded(peer),

@@ -7,14 +7,14 @@ import type { StoredState } from '../../disk/load.js';
 import { readRecord } from '../../disk/record.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
-import { ChorePace } from '../../util/chore-pace.js';
 import { having } from '../../util/optional-methods.js';
+import { TimeSlicer } from '../../util/time-slicer.js';
 import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
 import { callMethod } from '../apply/machine-errors.js';
 import { MachineRunner } from '../apply/machine-runner.js';
-import { type RecoveredState, recoverState } from '../apply/replay.js';
-import { ReplayGuard } from '../apply/replay-guard.js';
+import { type RecoveredState, recoverState } from '../apply/recover-state.js';
 import type { ResolvedOptions } from '../config/options.js';
+import { ReplayGuard } from '../divergence/replay-guard.js';
 import { loadPromisedStickiness } from '../leadership/lease-promise.js';
 import { openData } from './open-storage.js';
 import type { Owner } from './parts.js';
@@ -40,7 +40,7 @@ export async function load<C, R, Q, A>(
 ): Promise<Loaded<C, R>> {
   const { storage, stateMachine, logCacheBytes, clock } = options;
   const durable = new DurableLog(storage, options.syncWrites);
-  const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)), new ChorePace(clock));
+  const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)), new TimeSlicer(clock));
   const readLastApplied = (): number | Promise<number> | undefined =>
     having(stateMachine, 'lastApplied')?.lastApplied();
   const kept = (await callMethod({ method: 'lastApplied', place: 'at the start' }, readLastApplied)) ?? 0;

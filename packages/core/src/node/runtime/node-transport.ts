@@ -3,32 +3,32 @@ import { isMethod } from '../../util/optional-methods.js';
 
 /**
  * The transport as a node's components see it: their messages go to `send`, so that none can pass `DialBack`. The rest
- * is that of `carrier`.
+ * is that of `underlying`.
  */
-export function nodeTransport(carrier: Transport, send: Transport['send']): Transport {
-  const { flush, peerLimits, stats, certificate, authorities, certificateProblem, isCertificateRevoked } = carrier;
+export function nodeTransport(underlying: Transport, send: Transport['send']): Transport {
+  const { flush, peerLimits, stats, certificate, authorities, certificateProblem, isCertificateRevoked } = underlying;
   const members: { readonly [Name in keyof Required<Transport>]: Transport[Name] } = {
     send,
-    start: (context) => carrier.start(context),
-    stop: () => carrier.stop(),
-    addPeer: (peer) => carrier.addPeer(peer),
-    removePeer: (id) => carrier.removePeer(id),
-    address: () => carrier.address(),
-    flush: isMethod(flush) ? (done) => carrier.flush!(done) : undefined,
-    peerLimits: isMethod(peerLimits) ? (id) => carrier.peerLimits!(id) : undefined,
-    stats: isMethod(stats) ? () => carrier.stats!() : undefined,
-    certificate: isMethod(certificate) ? () => carrier.certificate!() : undefined,
-    authorities: isMethod(authorities) ? () => carrier.authorities!() : undefined,
-    certificateProblem: isMethod(certificateProblem) ? () => carrier.certificateProblem!() : undefined,
-    isCertificateRevoked: isMethod(isCertificateRevoked) ? () => carrier.isCertificateRevoked!() : undefined,
+    start: (context) => underlying.start(context),
+    stop: () => underlying.stop(),
+    addPeer: (peer) => underlying.addPeer(peer),
+    removePeer: (id) => underlying.removePeer(id),
+    address: () => underlying.address(),
+    flush: isMethod(flush) ? (done) => underlying.flush!(done) : undefined,
+    peerLimits: isMethod(peerLimits) ? (id) => underlying.peerLimits!(id) : undefined,
+    stats: isMethod(stats) ? () => underlying.stats!() : undefined,
+    certificate: isMethod(certificate) ? () => underlying.certificate!() : undefined,
+    authorities: isMethod(authorities) ? () => underlying.authorities!() : undefined,
+    certificateProblem: isMethod(certificateProblem) ? () => underlying.certificateProblem!() : undefined,
+    isCertificateRevoked: isMethod(isCertificateRevoked) ? () => underlying.isCertificateRevoked!() : undefined,
     get maxMessageBytes() {
-      return carrier.maxMessageBytes;
+      return underlying.maxMessageBytes;
     },
     get copiesMessages() {
-      return carrier.copiesMessages;
+      return underlying.copiesMessages;
     },
     get queuedBytes() {
-      return carrier.queuedBytes;
+      return underlying.queuedBytes;
     },
   };
   // Every reader takes an undefined member for an absent one.

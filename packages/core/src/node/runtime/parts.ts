@@ -2,14 +2,14 @@ import type { RaftError } from '../../contracts/errors.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
-import type { CatchUpCheck } from '../apply/catch-up-check.js';
-import type { ClockProposer } from '../apply/clock-proposer.js';
-import type { DifferingMembers } from '../apply/differing-members.js';
 import type { MachineRunner } from '../apply/machine-runner.js';
-import type { ReplayGuard } from '../apply/replay-guard.js';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { NodeContext, NodeOptions } from '../context/context.js';
+import type { ClockProposer } from '../control/clock-proposer.js';
+import type { CatchUpCheck } from '../divergence/catch-up-check.js';
+import type { DifferingMembers } from '../divergence/differing-members.js';
+import type { ReplayGuard } from '../divergence/replay-guard.js';
 import type { PeerGate } from '../identity/peer-gate.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { PromisedStickiness } from '../leadership/lease-promise.js';
@@ -60,7 +60,7 @@ export interface StateParts<C, R, Q, A> extends RequestParts<C, R, Q, A> {
   readonly applier: Applier<C, R, Q, A>;
   readonly catchUpCheck: CatchUpCheck;
   readonly differingMembers: DifferingMembers;
-  /** Polled on every tick. */
+  /** The checks and proposers around the state machine, which are polled on every tick. */
   readonly applyTasks: readonly { poll(now: number): void }[];
   readonly clockProposer: ClockProposer;
   readonly stickiness: PromisedStickiness;

@@ -3,7 +3,7 @@ import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import { stallAdviceFor } from '../health/address-problems.js';
-import type { Admission } from '../identity/admission-client.js';
+import type { AdmissionClient } from '../identity/admission-client.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { Stalls } from '../monitoring/stalls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -21,7 +21,7 @@ export interface ReplicaEventsParts extends ContextWith<'capabilities'> {
   readonly proposals: Pick<Proposals<unknown>, 'leaderChanged'>;
   readonly leaderService: Pick<LeaderService, 'calls' | 'transfers'>;
   readonly bootstrapper: Bootstrapper;
-  readonly admission: Admission;
+  readonly admission: AdmissionClient;
   readonly snapshots: Snapshots;
   readonly stalls: Stalls;
   onHealthChanged(): void;

@@ -36,7 +36,7 @@ export class TransportUse {
       throw RaftError.from(error, 'RAFT_TRANSPORT_UNAVAILABLE');
     }
     if (!this.hasEnded) return;
-    // The first stop came before the port was open.
+    // The first call of `stop` came before the port was open, so the transport must be stopped again.
     await ignoringFailure(() => this.transport.stop());
     throw new RaftError('RAFT_STOPPED', 'the node was stopped while its transport was starting');
   }

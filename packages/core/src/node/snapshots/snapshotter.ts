@@ -126,7 +126,7 @@ export class Snapshotter {
     const chunks = stream[Symbol.asyncIterator]();
     const { store, replica } = this.parts;
     let bytes = 0;
-    const pause = store.pace?.begin(() => replica.log.sizes.bytesAfter(index) > maxLogGrowth * bytes);
+    const pause = store.slicer?.begin(() => replica.log.sizes.bytesAfter(index) > maxLogGrowth * bytes);
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
       const resting = pause?.();
       if (resting !== undefined) await resting;

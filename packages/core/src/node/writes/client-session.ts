@@ -21,7 +21,7 @@ export interface SessionOptions {
  * another `ClientSession` resumes the same id, this one ends: `RAFT_SESSION_CONFLICT`.
  */
 export class ClientSession<C, R> {
-  /** Unique. Use it to resume the session in another process or on another node. */
+  /** The session's unique id. Use it to resume the session in another process or on another node. */
   readonly id: string;
   private readonly holder: number;
   private window: SequenceWindow | null = null;

@@ -29,7 +29,7 @@ export class MemberCommands<C, R> {
       | C
       | undefined;
     if (command === undefined) return;
-    // The result is ignored. After this time the state shows whether the command is still needed.
+    // The result is ignored. After the election timeout, the state shows whether the command is still needed.
     this.nextAt = now + timeoutMs;
     const ignore = (): void => {};
     const data = Buffer.from(encodeCommand(command, options));

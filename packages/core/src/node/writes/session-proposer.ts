@@ -86,7 +86,7 @@ export interface SessionCallsParts<C, R> {
 
 /** Proposes session commands, and turns their deduplication results into results or errors. */
 export class SessionCalls<C, R> {
-  /** For the commands that wait for their sessions to open. */
+  /** The pending calls of the commands that wait for their sessions to open. */
   readonly noRoom: RecentErrors;
 
   constructor(readonly parts: SessionCallsParts<C, R>) {

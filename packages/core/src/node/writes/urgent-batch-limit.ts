@@ -6,8 +6,8 @@ const smallForMs = { least: 10, most: 1_000 };
 /**
  * Keeps forwarded urgent batches small while the leader has no room for large ones.
  *
- * A small batch carries few renewals per round trip, and a rejected large one carries none. So a large one is tried
- * again after half of the time that the overload has lasted: soon after a short one, and seldom during a long one.
+ * A small batch carries few renewals per round trip, and a rejected large batch carries none. So a large batch is
+ * tried again after half of the time that the overload has lasted: 5 s later, if the overload has lasted for 10 s.
  */
 export class UrgentBatchLimit {
   #overloadedSince: number | null = null;

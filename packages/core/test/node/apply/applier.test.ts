@@ -6,7 +6,7 @@ import type { StoredSnapshot } from '../../../src/disk/snapshot-store.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { encodeRequest } from '../../../src/log/session-entry.js';
 import { Applier } from '../../../src/node/apply/applier.js';
-import { StateHashes } from '../../../src/node/apply/state-hashes.js';
+import { StateHashes } from '../../../src/node/divergence/state-hashes.js';
 import { jsonCodec } from '../../../src/node/encoding/codecs.js';
 import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Sessions } from '../../../src/sessions/sessions.js';

@@ -11,7 +11,7 @@ function start(parts = {}) {
   const dialBack = new DialBack(
     contextWith({
       clock: { now: () => state.now },
-      carrier: { send: (_, message) => state.sent.push(message) },
+      underlyingTransport: { send: (_, message) => state.sent.push(message) },
       members: { hasAnswered: () => state.hasAnswered, awaitsAnswer: () => state.isMember && !state.hasAnswered },
       followsAnother: () => false,
       isSilent: () => false,

@@ -1,6 +1,6 @@
 import type { RaftError } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { Admission } from '../../../src/node/identity/admission-client.js';
+import { AdmissionClient } from '../../../src/node/identity/admission-client.js';
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult } from '../../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
@@ -56,7 +56,7 @@ export async function startingNode(
     if (responseMs === null) respond();
     else clock.setTimer(respond, responseMs());
   };
-  const admission = new Admission(
+  const admission = new AdmissionClient(
     contextWith({
       capabilities,
       replica,

@@ -1,6 +1,6 @@
 import { withoutParsing } from '../../util/json-text.js';
 
-/** The number of recent entries whose outcomes are kept. A power of two. */
+/** The number of recent entries whose outcomes are kept. It must be a power of two. */
 const capacity = 65_536;
 /** A large result is hashed only in part, so that the cost of a command stays bounded. */
 const maxValues = 64;
@@ -100,7 +100,7 @@ export class Outcomes {
   }
 
   /**
-   * Records a command's result. Call it right after the apply: a later command may change an object that this one
+   * Records a command's result. Call it right after the apply: a later command may change an object that this command
    * returned.
    */
   result(index: number, value: unknown): void {

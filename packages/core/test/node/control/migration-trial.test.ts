@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { MigrationTrial } from '../../../src/node/apply/migration-trial.js';
+import { MigrationTrial } from '../../../src/node/control/migration-trial.js';
 
 it.each([1, 60_000])(
   'a successful migration trial of %i ms stays valid while the other members run theirs, and then expires',

@@ -4,10 +4,11 @@ import { divergedKey } from '../../disk/keys.js';
 import { setRecord } from '../../disk/record.js';
 import { type ReplayRecord, readReplayRecords, removeReplayRecords } from '../../disk/replay-records.js';
 import type { RaftLog } from '../../log/raft-log.js';
+import type { LogPosition } from '../../log/terms.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { NodeOptions } from '../context/context.js';
-import type { MachineRunner } from './machine-runner.js';
-import { keptRejection } from './own-calls.js';
+import type { Outcomes } from './outcomes.js';
+import { type CallOutcome, keptRejection } from './own-calls.js';
 import { ReplayCheck } from './replay-check.js';
 import { ReplayRecorder } from './replay-recorder.js';
 
@@ -17,12 +18,18 @@ import { ReplayRecorder } from './replay-recorder.js';
  */
 const keptDigests = 16;
 
+/** What the guard needs of `MachineRunner`. It sets the last two functions. */
+interface GuardedRunner {
+  readonly outcomes: Outcomes;
+  takeCall(index: number): CallOutcome | undefined;
+  digests(): Readonly<Record<string, string>>;
+  wasAppliedBefore: (entry: LogPosition) => boolean;
+  wasRejected: (index: number) => boolean;
+}
+
 export interface ReplayGuardParts {
   readonly options: NodeOptions;
-  readonly runner: Pick<
-    MachineRunner<never, unknown>,
-    'takeCall' | 'digests' | 'wasAppliedBefore' | 'wasRejected' | 'outcomes'
-  >;
+  readonly runner: GuardedRunner;
   readonly log: RaftLog;
   onFailure(error: unknown): void;
 }

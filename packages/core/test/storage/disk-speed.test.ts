@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { Pace } from '../../src/storage/pace.js';
+import { DiskSpeed } from '../../src/storage/disk-speed.js';
 
 afterEach(() => void vi.useRealTimers());
 
-function paceAfter(...durationsMs: number[]): Pace {
-  const pace = new Pace();
+function paceAfter(...durationsMs: number[]): DiskSpeed {
+  const pace = new DiskSpeed();
   for (const ms of durationsMs) pace.record(ms);
   return pace;
 }
@@ -26,7 +26,7 @@ describe('the classification of a disk as quick or slow', () => {
 
   it('rarely blocks the event loop to measure a slow disk again, and returns to quick once the disk has recovered', async () => {
     vi.useFakeTimers();
-    const pace = new Pace();
+    const pace = new DiskSpeed();
     let diskMs = 8;
     let blockedMs = 0;
     const blocking = (): void => {
@@ -43,7 +43,7 @@ describe('the classification of a disk as quick or slow', () => {
   });
 
   it('uses the given time limit', () => {
-    const paces = [new Pace(), new Pace(2)];
+    const paces = [new DiskSpeed(), new DiskSpeed(2)];
     for (const pace of paces) for (let n = 0; n < 100; n++) pace.record(1.5);
     expect(paces.map(({ isQuick }) => isQuick)).toEqual([false, true]);
   });

@@ -16,9 +16,9 @@ export interface CatchUpCheckParts extends DivergenceParts, ContextWith<'peerRpc
 }
 
 /**
- * Compares a node's state with the voters' right after it has caught up. After a deploy, it may have applied those
- * entries with other code than they did. The periodic comparison would find that only after the node has served its
- * state, or has passed it on in a snapshot.
+ * Compares a node's state with the voters' right after it has caught up. After a deploy, the node may have applied
+ * the missed entries with other code than the voters did. The periodic comparison would find the difference only after
+ * the node has served its state, or has passed it on in a snapshot.
  */
 export class CatchUpCheck {
   constructor(private readonly parts: CatchUpCheckParts) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Pace } from '../../src/storage/pace.js';
+import { DiskSpeed } from '../../src/storage/disk-speed.js';
 
 const after = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 /** A task that is queued now waits for `poolMs()`. */
 function paceWith(poolMs: () => number) {
   const probe = vi.fn(() => after(poolMs()));
-  const pace = new Pace(Pace.quickMs, probe);
+  const pace = new DiskSpeed(DiskSpeed.quickMs, probe);
   const blocking = vi.fn();
   async function sync(diskMs = 0) {
     const waitMs = poolMs() + diskMs;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ClockProposer } from '../../../src/node/apply/clock-proposer.js';
+import { ClockProposer } from '../../../src/node/control/clock-proposer.js';
 import { contextWith } from '../support/context.js';
 
 const hour = 3_600_000;

@@ -1,5 +1,5 @@
-import type { Clock } from '../contracts/clock.js';
-import type { RaftError } from '../contracts/errors.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { RaftError } from '../../contracts/errors.js';
 
 /**
  * Something that this process holds in the cluster, such as a lease or a job.

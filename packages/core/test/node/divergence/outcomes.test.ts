@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Outcomes } from '../../../src/node/apply/outcomes.js';
+import { Outcomes } from '../../../src/node/divergence/outcomes.js';
 
 function hashOf(result: unknown): number {
   const outcomes = new Outcomes();

@@ -25,7 +25,7 @@ export type Pause = () => Promise<void> | undefined;
  * Runs background work, such as a snapshot, in short slices that take a quarter of the time. An idle node only yields
  * to the event loop between slices. So does a node in virtual time, where a test would wait forever for a pause to end.
  */
-export class ChorePace {
+export class TimeSlicer {
   readonly #clock: Clock;
   readonly #resting = new Set<() => void>();
   #busyUntil = Number.NEGATIVE_INFINITY;

@@ -1,17 +1,21 @@
-import type { HealthCheck, HealthStatus } from '../api/health.js';
-import type { MemberReport, MemberReportOptions } from '../api/report.js';
-import type { Replica } from '../consensus/replica.js';
-import { RaftError } from '../contracts/errors.js';
-import { plainCopy } from '../contracts/plain-copy.js';
-import { shown } from '../contracts/shown.js';
-import { having } from '../util/optional-methods.js';
-import { builtInChecks } from './health/built-in.js';
-import { Call, timeoutOf } from './loop/pending-calls.js';
-import type { NodeParts } from './node-parts.js';
-import type { Runtime } from './runtime/runtime.js';
+import type { HealthCheck, HealthStatus } from '../../api/health.js';
+import type { MemberReport, MemberReportOptions } from '../../api/report.js';
+import type { Replica } from '../../consensus/replica.js';
+import { RaftError } from '../../contracts/errors.js';
+import { plainCopy } from '../../contracts/plain-copy.js';
+import { shown } from '../../contracts/shown.js';
+import { having } from '../../util/optional-methods.js';
+import { builtInChecks } from '../health/built-in.js';
+import { Call, timeoutOf } from '../loop/pending-calls.js';
+import type { Runtime } from './runtime.js';
 
 type AnyRuntime = Runtime<unknown, unknown, unknown, unknown>;
 type Sections = MemberReport['sections'];
+
+interface ReportsParts {
+  readonly options: AnyRuntime['options'];
+  readonly lifecycle: { running(): AnyRuntime };
+}
 
 interface Reported {
   stats(): MemberReport['stats'];
@@ -57,7 +61,7 @@ export class Reports {
 
   constructor(
     private readonly node: Reported,
-    private readonly parts: NodeParts,
+    private readonly parts: ReportsParts,
   ) {}
 
   /** Starts serving report requests. Peers that are not members get null. */
