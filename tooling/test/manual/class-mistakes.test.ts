@@ -46,7 +46,7 @@ it.each([
   [
     'a restore that listens for lines',
     /still reading/,
-    [reader, `${withReadline}.on('line', (line) => ${putLine});\n`],
+    [reader, `${withReadline}.on('line', (line) => /^{.*}$/.test(line) && ${putLine});\n`],
   ],
   [
     'a restore that forgets an await',
