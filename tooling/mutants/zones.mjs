@@ -91,6 +91,13 @@ export const zones = [
     test: yielding,
   },
   {
+    name: 'a transfer without a target prefers a voter whose disk hangs',
+    file: 'node/leadership/yielding-leader.ts',
+    find: 'hasCaughtUp(id, now, 0)',
+    replace: 'hasCaughtUp(id, now)',
+    test: yielding,
+  },
+  {
     name: 'a leader that yields never waits longer',
     file: 'node/leadership/yielding-leader.ts',
     find: ' * 2 ** this.#attemptedAt.length',

@@ -1,5 +1,5 @@
 import type { HealthCheck } from '../../api/health.js';
-import type { MemberReport } from '../../api/report.js';
+import type { MemberLink, MemberReport } from '../../api/report.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { Autopilot } from '../membership/autopilot.js';
 import { TestEntry } from '../membership/test-entry.js';
@@ -38,9 +38,11 @@ export class YieldingLeader {
 
   /** The members that a transfer without a target avoids: none, unless another voter could take over at once. */
   avoided(now: number): string[] {
-    const { replica, memberFacts } = this.parts;
+    const { replica, autopilot, memberFacts } = this.parts;
     const yielding = replica.others().filter((id) => memberFacts.yieldsLeadership(id));
-    return yielding.length > 0 && this.#successors(now).length > 0 ? yielding : [];
+    // A voter with a hung disk responds to heartbeats, and under a light load it trails by only a few entries.
+    const keepsUp = (id: string): boolean => autopilot.hasCaughtUp(id, now, 0);
+    return yielding.length > 0 && this.#successors(now).some(keepsUp) ? yielding : [];
   }
 
   /** Called on every tick. */
@@ -89,13 +91,16 @@ export class YieldingLeader {
   }
 
   #isFit({ stats, health, links }: MemberReport): boolean {
-    const { replica, clock } = this.parts;
+    const { replica, clock, options } = this.parts;
     // Without `syncWrites`, the storage check is always degraded.
     const mustPass = (name: string): boolean => ownChecks.includes(name) && (name !== 'storage' || stats.syncWrites);
     const fails = ({ name, level }: HealthCheck): boolean =>
       level === 'unhealthy' || (level === 'degraded' && mustPass(name));
+    // If only the responses are lost, the sender notices no loss, but its round trip grows or is never measured.
+    const isDown = ({ lost, roundTripMs = 0 }: MemberLink): boolean =>
+      lost !== null || roundTripMs === null || roundTripMs >= options.electionTimeoutMinMs;
     // A member that only this leader can reach would be left without a leader.
-    const cutsOff = links.some(({ id, lost }) => lost !== null && statusOf(replica, id, clock.now()) === 'active');
+    const cutsOff = links.some((link) => isDown(link) && statusOf(replica, link.id, clock.now()) === 'active');
     return stats.state === 'running' && !health.checks.some(fails) && !cutsOff;
   }
 

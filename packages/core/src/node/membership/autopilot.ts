@@ -72,14 +72,14 @@ export class Autopilot {
    * Whether the learner responds to heartbeats in time, and is within `maxTrailingEntries` of where the leader's log
    * ended one heartbeat interval and two round trips ago.
    */
-  hasCaughtUp(id: string, now: number): boolean {
+  hasCaughtUp(id: string, now: number, maxTrailingEntries = this.parts.options.maxTrailingEntries): boolean {
     const { replica, options, logTimes } = this.parts;
     const progress = replica.leadership?.progress.get(id);
     if (progress === undefined || progress.match === 0) return false;
     // A learner must have the entry that added it. Before that, its log may list its id with an earlier incarnation,
     // and it would not vote.
     if (!this.healthySince.has(id) && progress.match < replica.log.configurationIndex) return false;
-    const { heartbeatIntervalMs, lastContactThresholdMs, maxTrailingEntries } = options;
+    const { heartbeatIntervalMs, lastContactThresholdMs } = options;
     if (now - progress.lastContact > heartbeatIntervalMs + lastContactThresholdMs) return false;
     // An entry can wait one round trip for room in the window, and its acknowledgement takes another. The allowance is
     // capped, because on a link that is too slow for the load, even the quickest round trip can be long.

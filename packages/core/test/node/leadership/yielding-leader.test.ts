@@ -90,6 +90,10 @@ describe('a leader with yieldLeadership', () => {
       fleet.network.cut('i2', 'i3');
       await after(11_000);
     },
+    'gets no messages from the third voter': async (fleet) => {
+      fleet.rewrite = (from, message, to) => (from === 'i3' && to === 'i2' ? null : message);
+      await after(15_000);
+    },
     'is stopping': async (fleet) => {
       // The stop waits for this call, which is lost on its way to the leader.
       fleet.rewrite = (from, message) => (from === 'i2' && message.type === 'proposeRequest' ? null : message);
@@ -169,6 +173,16 @@ describe('a transfer without a target', () => {
     await fleet.crash('i3');
     await fleet.write();
     expect(await fleet.node('i1').transferLeadership()).toMatchObject({ leader: 'i2' });
+  });
+
+  it.each(Object.keys(ways))('takes a voter with the flag if the disk of the other hangs: %s', async (way) => {
+    await using fleet = await withFlagOn(['i2'], [...'abc']);
+    fleet.syncMs = (id) => (id === 'i3' ? Infinity : 2);
+    await fleet.write();
+    await after(500);
+    await ways[way](fleet);
+    await after(500);
+    expect(fleet.elected).toEqual(['i2']);
   });
 
   it('takes a voter with the flag if the disk of the other is full', async () => {

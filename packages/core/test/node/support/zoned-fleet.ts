@@ -10,7 +10,7 @@ export class ZonedFleet extends RandomFleet {
   /** Each election that an instance has won. */
   readonly elected: string[] = [];
   /** Changes the messages that an instance sends. Null drops one. */
-  rewrite = (_from: string, message) => message;
+  rewrite = (_from: string, message, _to: string) => message;
 
   /** The first instances are i1, i2, … in these zones. i1 is the leader, and a sync takes 2 ms. */
   static async in(zones: Iterable<string>, settings = ofGuide, optionsOf = (_id: string) => ({})): Promise<ZonedFleet> {
@@ -79,7 +79,7 @@ export class ZonedFleet extends RandomFleet {
 
   override make(id: string, { transport, ...overrides }) {
     const send = (to: string, given) => {
-      const message = this.rewrite(id, given);
+      const message = this.rewrite(id, given, to);
       if (message === null) return;
       const ends = [this.zones.get(id), this.zones.get(to)];
       if (ends[0] === ends[1]) transport.send(to, message);
