@@ -79,7 +79,7 @@ checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'
 checkArguments({ seconds }, forms.positive, usage);
 const checkouts = [{ suffix: '', root }, ...(values.against ?? []).map(otherCheckout)];
 
-const suitesWithConditions = ['catch-up', 'cluster', 'conditions', 'large-state', 'round-trips', 'stacks', 'stores'];
+const suitesWithConditions = ['catch-up', 'cluster', 'conditions', 'large-state', 'round-trips', 'stores'];
 const hasConditions = Object.keys(conditionsOf(values)).length > 0;
 
 const suites = readdirSync(new URL('suites', import.meta.url)).map((file) => basename(file, '.mjs'));

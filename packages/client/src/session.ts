@@ -4,7 +4,10 @@ import { openingNumbers } from '@raft/core/internal';
 /** A command with an unknown outcome can be retried until this many further commands have been sent. */
 const retriableNumbers = 1_000;
 
-/** Numbers the commands of a client. The cluster opens the session with the first of them. */
+/**
+ * Numbers the commands of a client. The cluster opens the session with the first of them. The numbering repeats core's
+ * `SequenceWindow`, which older cores do not export, and a test keeps the two alike.
+ */
 export class Session {
   /** Short, because every command in the log carries it. */
   readonly id = `~${randomBytes(12).toString('base64url')}`;
@@ -31,7 +34,8 @@ export class Session {
     return this.#next++;
   }
 
-  settle(sequence: number, isKnown: boolean): void {
+  /** The command's call has ended. Unless its outcome `isKnown`, the caller may retry the command. */
+  ended(sequence: number, isKnown: boolean): void {
     if (isKnown) this.#needed.delete(sequence);
     else this.#needed.set(sequence, this.#next + retriableNumbers);
   }

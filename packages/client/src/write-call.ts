@@ -73,7 +73,7 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
     this.#value = undefined;
     if (!(this.session instanceof Session)) return;
     this.session.isOpen ||= isResolved;
-    this.session.settle(this.sequence, isResolved || !(this.isInFlight || this.isInDoubt));
+    this.session.ended(this.sequence, isResolved || !(this.isInFlight || this.isInDoubt));
   }
 }
 

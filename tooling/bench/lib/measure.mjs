@@ -15,8 +15,8 @@
  * @property {() => Promise<import('./instruments.mjs').Usage>} usage
  * @property {import('./instruments.mjs').MeasuredWorker} [worker] where it is one of ours: it can be profiled
  *
- * @typedef {'put' | 'txn' | 'get' | 'lock' | 'election' | 'watch'} Operation `election` is etcd's lock that waits, and our lock
- *   again. `watch` writes a key and waits until a watcher has seen it, with one client. `txn` sets 64 keys
+ * @typedef {'put' | 'get' | 'lock' | 'election' | 'watch'} Operation `election` is etcd's lock that waits, and our lock
+ *   again. `watch` writes a key and waits until a watcher has seen it, with one client.
  *
  * @typedef {object} Point one load
  * @property {Operation} operation

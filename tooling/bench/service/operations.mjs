@@ -34,12 +34,6 @@ export async function runOnMap(load, loadModule, kv, watcher = kv) {
     await kv.set('read', value);
     return runLoad(load, () => kv.get('read'));
   }
-  if (load.operation === 'txn') {
-    const type = /** @type {const} */ ('set');
-    return runLoad(load, (client) =>
-      kv.txn({ then: Array.from({ length: 64 }, (_, i) => ({ type, key: `client-${client}-${i}`, value })) }),
-    );
-  }
   if (load.operation !== 'watch') return runLoad(load, (client) => kv.set(`client-${client}`, value));
   const events = watcher.watch({ key: 'watched', from: (await kv.revision()) + 1 });
   const window = await runWatchLoad(

@@ -44,9 +44,9 @@ export interface AnyConfiguredNode extends RaftNode<never, unknown, never, unkno
 export interface Companion {
   /** @internal Set by `start`. */
   admission?: Admission;
-  /** It follows its own files, so only a reload that was asked for calls `refresh`. */
+  /** Whether the companion follows its own files, so only a reload that was asked for calls `refresh`. */
   readonly followsFiles?: boolean;
-  /** Before the node starts. */
+  /** Called before the node starts. */
   start?(node: AnyConfiguredNode): Promise<void>;
   /** @internal After the node has started, with the configuration in effect. */
   started?(config: ResolvedConfig): void;
@@ -62,7 +62,7 @@ export interface Companion {
   review?(wanted: ResolvedConfig): void;
 }
 
-/** Stops all of them, the last first, also after one has failed. Then it throws the first error. */
+/** Stops all companions in reverse order, even if one of them fails, and then throws the first error. */
 export function stopCompanions(companions: readonly Companion[]): Promise<void> {
   return releaseAll(companions.toReversed().map((companion) => () => companion.stop?.()));
 }

@@ -18,7 +18,7 @@ export function pathsIn(error: unknown): string[] {
   return Array.isArray(problems) ? problems.flatMap((problem) => problem?.path ?? []) : [];
 }
 
-/** Changes with the content of the files. A pipe is left out, because it gives its text only once. */
+/** A hash of the files' contents. A pipe is left out, because it gives its text only once. */
 export async function digestOf(files: readonly string[]): Promise<string> {
   const textOf = async (file: string) => ((await stat(file)).isFile() ? readText(file) : null);
   const texts = await Promise.all(files.map((file) => textOf(file).catch(() => null)));
@@ -68,7 +68,7 @@ export class RejectedChanges {
     this.#logger.error({ err: error }, 'the changed configuration was rejected; the previous one stays in effect');
   }
 
-  /** It leaves the reason to the log, because that can quote the files, and more people can read the health. */
+  /** The finding leaves the reason to the log, because the reason can quote the files, and more people can read the health. */
   finding(): HealthFinding | null {
     const paths = [...new Set(this.#secrets().flatMap((secret) => (secret.isStartOnly ? [] : secret.paths)))];
     if (!this.isPending && paths.length === 0) return null;

@@ -20,7 +20,7 @@ export interface SecretHolder {
   adopt(next: ResolvedConfig, applied: readonly string[], restart: readonly string[]): void;
   /** Called when `rejected` has a new entry. */
   reject(): void;
-  /** Called when `rejected` has lost one. */
+  /** Called when `rejected` has lost an entry. */
   recover(): void;
 }
 
@@ -39,7 +39,7 @@ export class SecretWatch {
   #seen: ReadonlyMap<string, Reading> = new Map();
   /** By file: the settled reading that was last reported, or first found. */
   readonly #known = new Map<string, Reading>();
-  /** By file. */
+  /** The files that cannot be read or used. */
   readonly #unusable = new Map<string, RejectedSecret>();
   /** Set while the changed secrets do not fit together. */
   #conflict: RejectedSecret | undefined;

@@ -28,8 +28,8 @@ const keys = new WeakMap<z.core.$ZodType, KeyInfo>();
 const groups = new WeakMap<z.core.$ZodType, string>();
 
 /** A key that must be set. */
-export function requiredKey<S extends z.ZodType>(about: string, type: ValueType<S>, { live = false }: Facts = {}): S {
-  return noted(type.schema.clone(), { about, type, default: null, otherwise: null, live });
+export function requiredKey<S extends z.ZodType>(about: string, type: ValueType<S>): S {
+  return noted(type.schema.clone(), { about, type, default: null, otherwise: null, live: false });
 }
 
 /** A key that may be left out. */

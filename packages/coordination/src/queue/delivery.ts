@@ -34,13 +34,13 @@ export interface RunDeadline {
 }
 
 /** The callbacks of the worker, loop or `take` call that holds a job. */
-export interface Holder {
+export interface DeliveryOwner {
   /** The number of jobs that the consumer wants next, once this delivery has ended. */
   wants(): number;
   /** Called when the delivery has ended. `isInLine` is true if the same command has registered the consumer as idle. */
   ended(isInLine: boolean): void;
   extended?(): void;
-  /** When the claim expires. Absent if the holder renews it. */
+  /** When the claim expires. Absent if the owner renews the claim. */
   readonly expiresAt?: () => number;
   /** Set if the run has a `runTimeoutMs`. */
   deadline?(): RunDeadline | undefined;
@@ -65,7 +65,7 @@ export class Delivery<T> {
   readonly ids: { readonly id: string; readonly token: number };
   progress: ProgressWriter | undefined;
   readonly #source: Source;
-  readonly #holder: Holder;
+  readonly #owner: DeliveryOwner;
   readonly #beganAt: number;
   readonly #hasCrashed = watchForCrash();
   /**
@@ -74,10 +74,10 @@ export class Delivery<T> {
   #isCrash: boolean | undefined;
   #excusing: Promise<unknown> | undefined;
 
-  constructor(source: Source, claimed: KvClaimedJob, token: number, holder: Holder) {
+  constructor(source: Source, claimed: KvClaimedJob, token: number, owner: DeliveryOwner) {
     const { id, ownId = id, runTimeoutMs: _limit, stalls: _stalls, ...fields } = claimed as KvClaimedJob<T>;
     this.#source = source;
-    this.#holder = holder;
+    this.#owner = owner;
     this.#beganAt = source.api.kv.clock.now();
     this.ids = { id, token };
     this.job = {
@@ -134,7 +134,7 @@ export class Delivery<T> {
 
   reportDropped(why: string): void {
     const { api, settings } = this.#source;
-    if (settings.keepResultsMs > 0 && api.isUpgraded) this.#holder.report(resultDropped(api.name, this.job.id, why));
+    if (settings.keepResultsMs > 0 && api.isUpgraded) this.#owner.report(resultDropped(api.name, this.job.id, why));
   }
 
   requeueStep(action: 'fail' | 'nack' | 'release', error?: unknown, delayMs?: number): Ending {
@@ -192,7 +192,7 @@ export class Delivery<T> {
     patience?: Patience,
   ): Promise<FinishResult> {
     const { kv } = this.#source.api;
-    const { expiresAt } = this.#holder;
+    const { expiresAt } = this.#owner;
     using _kept = expiresAt && keepClaim(kv.clock, expiresAt, () => this.#extend(undefined));
     return await despiteOverload(kv, (call) => this.#finish(what, call), options, patience);
   }
@@ -200,16 +200,16 @@ export class Delivery<T> {
   async #finish(what: Omit<Finish, 'attempt' | 'wants'>, options: ApplyOptions | undefined): Promise<FinishResult> {
     const isEnd = what.ending.action !== 'extend';
     if (isEnd && this.progress !== undefined) await this.progress.flush();
-    const finish = { ...what, attempt: this.job.attempt, wants: isEnd ? this.#holder.wants() : 0 };
+    const finish = { ...what, attempt: this.job.attempt, wants: isEnd ? this.#owner.wants() : 0 };
     const result = await this.#source.consumer.finish(finish, options);
     if (result.dropped !== undefined) this.reportDropped(result.dropped);
-    if (isEnd && result.isConflict !== true) this.#holder.ended(result.isInLine);
+    if (isEnd && result.isConflict !== true) this.#owner.ended(result.isInLine);
     return result;
   }
 
   #transact<V, R>(work: (tx: KvTransaction<V>) => R | PromiseLike<R>, given?: KvTransactOptions): Promise<R> {
     const { api } = this.#source;
-    const deadline = this.#holder.deadline?.();
+    const deadline = this.#owner.deadline?.();
     return commandsWith(api.kv, 'transact').transact(work, given, {
       deadline,
       isAlwaysNeeded: true,
@@ -251,7 +251,7 @@ export class Delivery<T> {
       { action: 'extend', ...this.ids, ttlMs: this.#source.settings.ackWithinMs },
       urgentByDefault(options),
     );
-    if (isValid) this.#holder.extended?.();
+    if (isValid) this.#owner.extended?.();
     return isValid;
   }
 
@@ -270,7 +270,7 @@ export class Delivery<T> {
       if (!supports(api.kv, 'jobProgress')) throw tooOld('progress', since.jobControls);
       return (await api.run('progress', { action: 'progress', ...this.ids, value })).ok!;
     } catch (error) {
-      if (!api.kv.holdings.hasEnded) this.#holder.report(error);
+      if (!api.kv.holdings.hasEnded) this.#owner.report(error);
       return false;
     }
   }

@@ -2,7 +2,7 @@ import type { Holding } from '@raft/core/internal';
 import { persist, Scope, unlessStopped, type WaitOptions } from '../waiting.js';
 import type { QueueApi } from './api.js';
 import { type Claim, type Consumer, leastClaimTimeoutMs, leaveWithinMs } from './consumer.js';
-import { Delivery, type DeliverySettings, type Holder } from './delivery.js';
+import { Delivery, type DeliveryOwner, type DeliverySettings } from './delivery.js';
 import { reporterOf } from './reporter.js';
 import type { Job } from './types.js';
 
@@ -101,7 +101,7 @@ export class Taker<T> {
     const { kv, name } = this.#api;
     const deliver = (claim: Claim): Taken<T> => {
       let isFirstEnd = true;
-      const wants: Holder['wants'] = () => {
+      const wants: DeliveryOwner['wants'] = () => {
         const waits = isFirstEnd && waitsAgain() && !kv.holdings.stopping.aborted;
         isFirstEnd = false;
         return waits ? 1 : 0;
@@ -138,7 +138,7 @@ export class Taker<T> {
   #deliver(
     consumer: Consumer,
     claim: Claim,
-    wants: Holder['wants'] = () => 0,
+    wants: DeliveryOwner['wants'] = () => 0,
     placed?: (consumer: Consumer) => unknown,
   ): Taken<T> {
     const { holdings, clock } = this.#api.kv;
@@ -169,8 +169,8 @@ export class Taker<T> {
     };
     const source = { api: this.#api, consumer, settings: this.#settings };
     const report = (error: unknown): void => this.#report(error, delivery.job);
-    const holder = { wants, ended, extended, report, expiresAt: () => held.get(forget) ?? 0 };
-    const delivery: Delivery<T> = new Delivery(source, claim.jobs[0]!, claim.token, holder);
+    const owner = { wants, ended, extended, report, expiresAt: () => held.get(forget) ?? 0 };
+    const delivery: Delivery<T> = new Delivery(source, claim.jobs[0]!, claim.token, owner);
     const remove = holdings.add(holding);
     extended();
     const giveBack = () => delivery.end(delivery.giveBackStep(), { timeoutMs: leastClaimTimeoutMs });

@@ -1,25 +1,17 @@
-import { type ApplyOptions, RaftError } from '@raft/core';
+import { RaftError } from '@raft/core';
 import type { Holding } from '@raft/core/internal';
 import type { KvQueueResult } from '@raft/kv';
 import { isOverload, RetryDelays } from '@raft/kv/internal';
 import { isTransient, Scope, sleep } from '../waiting.js';
-import type { Ending } from './consumer.js';
 import type { Source } from './delivery.js';
-import type { JobExecution } from './execution.js';
+import { Endings } from './endings.js';
 import { Isolation } from './isolation.js';
 import { Presence } from './presence.js';
-import { perWrite, sizeOf } from './push.js';
+import { perWrite } from './push.js';
 import { Registration } from './registry.js';
 import { evictionReporterOf, reporterOf } from './reporter.js';
 import { Runner } from './runner.js';
 import type { RunningJob, WorkerSettings, WorkOptions } from './types.js';
-
-interface Finished<T> {
-  readonly execution: JobExecution<T>;
-  readonly step: Ending;
-  /** It was sent as an urgent command once. If that was rejected too, it is too large to be urgent. */
-  wasUrgent?: boolean;
-}
 
 /**
  * The loop of `work`. It has one command in flight, which ends the finished deliveries and claims jobs for the free
@@ -38,7 +30,7 @@ export class Worker<T> {
   readonly #draining = new AbortController();
   /** Aborts when claims are no longer extended and commands no longer repeated. */
   readonly #abandoned = new AbortController();
-  readonly #finished: Finished<T>[] = [];
+  readonly #endings: Endings<T>;
   readonly #done: Promise<unknown>;
   #onChange: (() => void) | undefined;
   #leaving: Promise<unknown> | undefined;
@@ -60,6 +52,7 @@ export class Worker<T> {
       lasting: new RetryDelays(api.kv.clock, { firstMs: 1_000, maxMs: 2_000 }),
     };
     this.#report = reporterOf(api.name, onError);
+    this.#endings = new Endings(source, this.#report, this.#abandoned.signal);
     this.#noteEvictions = evictionReporterOf(api, this.#report);
     this.#isolation = new Isolation(api.kv, () => this.#onChange?.());
     this.#runner = new Runner(source, this.#isolation, {
@@ -70,7 +63,7 @@ export class Worker<T> {
       // Count one more free slot, because the handler that is ending its job is about to return.
       wants: () => this.#freeSlots(1),
       finished: (execution, step) => {
-        if (step !== undefined) this.#finished.push({ execution, step });
+        if (step !== undefined) this.#endings.add(execution, step);
         this.#onChange?.();
       },
     });
@@ -145,9 +138,9 @@ export class Worker<T> {
   }
 
   async #loop(): Promise<void> {
-    while (!this.#draining.signal.aborted || this.#runner.running.size + this.#finished.length > 0) {
+    while (!this.#draining.signal.aborted || this.#runner.running.size + this.#endings.size > 0) {
       const wantsJobs = this.#freeSlots() > 0 && (!this.#source.consumer.isAsleep || this.#isolation.mustClaim);
-      if (wantsJobs || this.#finished.length > 0) await this.#exchange().catch((error) => this.#pauseAfter(error));
+      if (wantsJobs || this.#endings.size > 0) await this.#exchange().catch((error) => this.#pauseAfter(error));
       else await this.#idle();
     }
     await this.#leave();
@@ -184,12 +177,12 @@ export class Worker<T> {
   }
 
   async #pauseAfter(error: unknown): Promise<void> {
-    const { signal } = this.#finished.length > 0 ? this.#abandoned : this.#draining;
+    const { signal } = this.#endings.size > 0 ? this.#abandoned : this.#draining;
     if (error instanceof RaftError && error.code === 'RAFT_STOPPED') {
       if (!this.#draining.signal.aborted) this.#report(error);
       this.#abandon(error);
     }
-    if (this.#abandoned.signal.aborted) this.#finished.length = 0;
+    if (this.#abandoned.signal.aborted) this.#endings.clear();
     if (signal.aborted) return;
     if (!isTransient(error)) this.#report(error);
     await sleep(
@@ -199,29 +192,22 @@ export class Worker<T> {
     );
   }
 
-  /**
-   * Sends one command that ends the finished deliveries and claims jobs. An ending stays in `#finished` until the
-   * cluster has answered, so it is sent again after a transient error. Its token makes that safe.
-   */
+  /** Sends one command that ends the finished deliveries and claims jobs. */
   async #exchange(): Promise<void> {
     const { signal } = this.#draining;
     // Besides preparing the renewals, this `await` lets handlers that end in the same event-loop iteration share the
     // command.
     await this.#runner.prepare();
-    const batch = this.#nextBatch();
-    const count = batch.length < this.#finished.length ? 0 : this.#freeSlots();
-    if (batch.length + count === 0) return this.#sendEach([...this.#finished]);
+    const batch = this.#endings.nextBatch();
+    const count = batch.length < this.#endings.size ? 0 : this.#freeSlots();
+    if (batch.length + count === 0) return this.#endings.sendEach();
     const stalled = count > 0 ? this.#isolation.nextClaim() : 'pass';
     const onResults = (results: readonly KvQueueResult[]): void => {
       if (count > 0) {
         this.#isolation.claimed(stalled, results.at(-1)!);
         this.#noteEvictions(results.at(-1)!.evicted);
       }
-      for (const [i, { execution }] of this.#finished.splice(0, batch.length).entries()) {
-        const { dropped } = results[i]!;
-        if (dropped !== undefined) execution.delivery.reportDropped(dropped);
-        execution.end();
-      }
+      this.#endings.recorded(batch.length, results);
     };
     try {
       const endings = batch.map(({ step }) => step);
@@ -229,56 +215,11 @@ export class Worker<T> {
       if (claim !== null) await this.#runner.start(claim);
     } catch (error) {
       if (batch.length === 0 && signal.aborted) return;
-      if (isOverload(error)) await this.#sendUrgently();
+      if (isOverload(error)) await this.#endings.sendUrgently();
       if (batch.length === 0 || isTransient(error)) throw error;
-      await this.#sendEach(batch);
+      await this.#endings.sendEach(batch);
     } finally {
       this.#isolation.end();
-    }
-  }
-
-  /** Records finished jobs ahead of an overload's queue, since they would run again if this process ended first. */
-  #sendUrgently(): Promise<undefined> {
-    const untried = this.#finished.filter(({ wasUrgent }) => wasUrgent !== true);
-    for (const finished of untried) finished.wasUrgent = true;
-    return this.#sendEach(untried, { urgent: true });
-  }
-
-  #nextBatch(): Finished<T>[] {
-    const { api, consumer } = this.#source;
-    const { maxEndings } = consumer;
-    let bytes = 0;
-    const end = this.#finished.findIndex(({ step }, i) => {
-      bytes += 3 * api.name.length + ('value' in step ? sizeOf(step.value) : 0);
-      bytes += 'error' in step ? sizeOf(step.error) : 0;
-      return i === maxEndings || (i > 0 && bytes > perWrite.bytes);
-    });
-    return this.#finished.slice(0, end < 0 ? undefined : end);
-  }
-
-  /**
-   * Sends one command per finished job, when batching is not possible. A rejected result is dropped, and its job still
-   * completes.
-   */
-  async #sendEach(all: readonly Finished<T>[], options?: ApplyOptions): Promise<undefined> {
-    const send = async (finished: Finished<T>): Promise<void> => {
-      const { execution, step } = finished;
-      const { delivery } = execution;
-      try {
-        await delivery.send(step, options).catch((error) => {
-          if (isTransient(error) || !('value' in step) || this.#abandoned.signal.aborted) throw error;
-          return delivery.send(delivery.ackStepWithout(error), options);
-        });
-      } catch (error) {
-        if (isTransient(error)) throw error;
-        // Give up on reporting this outcome. The claim will expire, and the job will be delivered again.
-        if (!this.#abandoned.signal.aborted) this.#report(error, execution.job);
-        execution.end();
-      }
-      this.#finished.splice(this.#finished.indexOf(finished), 1);
-    };
-    for (const outcome of await Promise.allSettled(all.map(send))) {
-      if (outcome.status === 'rejected') throw outcome.reason;
     }
   }
 }

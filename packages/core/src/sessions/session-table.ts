@@ -65,16 +65,8 @@ export class SessionTable {
   private sessionBytes = 0;
   private responseBytes = 0;
 
-  /** Creates an empty table, or one from the output of `serialize`. `onEnded` is called for each session that ends. */
-  constructor(
-    private readonly onEnded: (id: string) => void,
-    text?: string,
-  ) {
-    if (text === undefined) return;
-    const reader = this.reader();
-    reader.write(Buffer.from(text));
-    reader.end();
-  }
+  /** Creates an empty table. `onEnded` is called for each session that ends. */
+  constructor(private readonly onEnded: (id: string) => void) {}
 
   /** Creates a table from the bytes of `pieces`, without holding all of them at once. */
   static async read(onEnded: (id: string) => void, chunks: AsyncIterable<Uint8Array>): Promise<SessionTable> {

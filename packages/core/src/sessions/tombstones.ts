@@ -24,12 +24,12 @@ export class Tombstones {
   /** For each generation, the cluster time until which it must be kept; 0 if it holds no session that ended early. */
   private times: number[] = [];
 
-  constructor(generations: readonly Iterable<Tombstone>[] = [[], []], keptUntil: readonly number[] = []) {
+  constructor(generations: readonly Iterable<Tombstone>[] = [[], []]) {
     for (const generation of generations) this.addGeneration(new Map(generation));
-    this.keptUntil = keptUntil;
+    this.keptUntil = [];
   }
 
-  /** Captures the tombstones of each generation. Pass them and `keptUntil` to the constructor to make a copy. */
+  /** Captures the tombstones of each generation. To make a copy, pass them to the constructor, and set `keptUntil`. */
   get generations(): readonly Iterable<Tombstone>[] {
     const ids = [...this.newest.keys()];
     const highest = [...this.newest.values()];

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { SessionTable } from '../../src/sessions/session-table.js';
 import { Tombstones } from '../../src/sessions/tombstones.js';
 import { TestCluster } from '../node/support/cluster.js';
+import { tableOf } from './table-of.js';
 
 const command = Buffer.from('pay');
 const outcome = { index: 1, term: 1, holder: 0, fingerprint: 0, kind: 'nothing', data: '' };
@@ -19,18 +20,18 @@ it('an evicted session is not opened again within its time to live, also after a
   expect(run(table, 'order', 0)).toBe('applied');
   for (let n = 0; n < 225_000; n++) run(table, longId(n), 1, n === 30_000);
   expect(run(table, 'order', 999)).toBe('expired');
-  expect(run(new SessionTable(() => {}, table.serialize()), 'order', 999)).toBe('expired');
+  expect(run(tableOf(table.serialize()), 'order', 999)).toBe('expired');
 });
 
 it('while the list of ended session ids is full, new sessions are rejected until the oldest ids expire', () => {
   const generations = Array.from({ length: 21 }, (_, i) => [[`id ${i}`, 1]]);
   const keptUntil = generations.map((_, i) => 100 + i);
-  const table = new SessionTable(() => {}, JSON.stringify({ ended: generations, keptUntil, sessions: [] }));
+  const table = tableOf(JSON.stringify({ ended: generations, keptUntil, sessions: [] }));
   table.expire(99);
   expect([run(table, 'new', 99), run(table, 'id 0', 99)]).toEqual(['full', 'expired']);
   table.expire(100);
   expect([run(table, 'new', 100), run(table, 'id 1', 100)]).toEqual(['applied', 'expired']);
-  const ended = new Tombstones(generations, keptUntil);
+  const ended = Object.assign(new Tombstones(generations), { keptUntil });
   ended.expire(1_000);
   expect(ended.generations).toHaveLength(2);
 });

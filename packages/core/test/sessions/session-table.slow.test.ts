@@ -2,13 +2,15 @@ import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import type { SessionRequest } from '../../src/log/session-entry.js';
 import { SessionTable } from '../../src/sessions/session-table.js';
+import { tableOf } from './table-of.js';
 
 const ttlMs = 100;
 
 /** A table, and commands that are recorded when they are new: each is answered with the index of its entry. */
 function tableWith(text?: string) {
   const ended: string[] = [];
-  const table = new SessionTable((id) => ended.push(id), text);
+  const onEnded = (id: string) => void ended.push(id);
+  const table = text === undefined ? new SessionTable(onEnded) : tableOf(text, onEnded);
   let index = 0;
   const ask = (id: string, sequence: number, time: number, other: Partial<SessionRequest> = {}): unknown => {
     const command = Buffer.from(`${id} ${sequence}`);
@@ -244,7 +246,7 @@ it('large results are kept, counted and serialized like small ones, each in its 
   const text = table.serialize();
   expect(JSON.stringify(JSON.parse(text)) === text).toBe(true);
   expect(Math.max(...Array.from(table.pieces(), ({ length }) => length))).toBeLessThan(2 * data.length);
-  const restored = new SessionTable(() => {}, text);
+  const restored = tableOf(text);
   expect(restored.decide(requestOf('a', 2, 1), 0).outcome.data === data).toBe(true);
   restored.decide(requestOf('a', 3, 1), 0);
   expect(Math.round((table.bytes - restored.bytes) / data.length)).toBe(1);

@@ -1,6 +1,6 @@
 import type { BatchOp, KeyValue } from '@raft/core';
 import { aboveAllKeys, type MetadataStorage } from './metadata-storage.js';
-import { Pace } from './pace.js';
+import { Throttle } from './throttle.js';
 import { TouchedKeys } from './touched-keys.js';
 
 /** The approximate size of one rewrite step. A synchronous store blocks the event loop meanwhile. */
@@ -40,9 +40,9 @@ export class Rewriter {
     let from: Uint8Array = new Uint8Array(0);
     let limit = 1;
     let replaced = 0;
-    const pace = new Pace();
+    const throttle = new Throttle();
     for (;;) {
-      await pace.pause();
+      await throttle.pause();
       signal?.throwIfAborted();
       this.#touched.clear();
       const page = await this.#options.storage.getRange(from, aboveAllKeys, { limit });

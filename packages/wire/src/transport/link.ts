@@ -1,10 +1,10 @@
 import type { AddressProblem, Message, PeerAddress, RaftError, Timer } from '@raft/core';
 import { Backoff, type CircuitBreaker } from '@raft/resilience';
-import { familyProblem, handshakeProblem } from './address-problem.js';
 import type { Connection } from './carrier.js';
 import { type Dialled, dialThrough } from './dial.js';
 import type { Environment } from './environment.js';
 import type { Agreement, Purpose } from './handshakes.js';
+import { LinkDiagnosis } from './link-diagnosis.js';
 import { Outbound, type OutboundEvents } from './outbound.js';
 import { Outbox } from './outbox.js';
 
@@ -45,15 +45,6 @@ const firstDelayMs = 50;
 
 /** Minimum age of a pending dial before a second one is started. */
 const leastHedgeMs = 500;
-/** After this many short-lived connections in a row, further ones are logged at debug level. */
-const loggedFlaps = 3;
-const startGraceMs = 10_000;
-
-/** Nodes never start at the same moment, so a peer that is not listening yet causes no warning at first. */
-function isStillStarting(reason: RaftError, waitedMs: number): boolean {
-  const code = (reason.cause as NodeJS.ErrnoException | undefined)?.code;
-  return waitedMs < startGraceMs && (code === 'ECONNREFUSED' || code === 'ENOTFOUND');
-}
 
 /** The link to one peer for one purpose. Connects on demand and reconnects after a loss. */
 export class Link {
@@ -61,8 +52,6 @@ export class Link {
   private connections = 0;
   /** Failed dials since the last connection. */
   private failures = 0;
-  /** Connections in a row that were lost before they were stable. */
-  private flaps = 0;
   private dialledAt = 0;
   /** A replaced connection, kept until the peer has read all of it. */
   private draining: Dialled | undefined;
@@ -71,10 +60,7 @@ export class Link {
    * peer closes a connection that was replaced twice, read or not.
    */
   private isRenewalDue = false;
-  private lastFailure: string | undefined;
-  /** Of the last failure. Keeping its error would keep the connection and its unsent data, through the stack trace. */
-  private wasBrokenOff = false;
-  private firstFailedAt: number | undefined;
+  private readonly diagnosis: LinkDiagnosis;
   private readonly outbox: Outbox;
   private readonly backoff: Backoff;
 
@@ -88,6 +74,7 @@ export class Link {
   ) {
     const { random, maxReconnectDelayMs } = environment.context;
     this.backoff = new Backoff({ retryDelayMs: firstDelayMs, maxRetryDelayMs: maxReconnectDelayMs, random });
+    this.diagnosis = new LinkDiagnosis(environment, (level, message) => this.log(level, message));
     this.outbox = new Outbox(environment, (bytes) => this.onOversize(bytes));
   }
 
@@ -269,7 +256,7 @@ export class Link {
         else this.onDown(reason);
       },
       onIdle: () => {
-        // Its replacement is not needed either.
+        // The replacement of an idle connection is not needed either.
         if (this.state.name === 'up') this.state.replacement?.close();
         this.outbox.clear();
         this.state = { name: 'idle' };
@@ -291,10 +278,7 @@ export class Link {
     if (hasOvertaken && state.name === 'dialling') state.connection.close();
     // A pending second dial stays the replacement, because the peer treats the newer connection as current.
     this.enter(dialled, hasOvertaken ? undefined : replacement);
-    this.lastFailure = undefined;
-    this.wasBrokenOff = false;
-    this.firstFailedAt = undefined;
-    this.log(this.flaps > loggedFlaps ? 'debug' : 'info', 'connected');
+    this.diagnosis.connected();
     this.outbox.attach(connection, agreement);
     this.events.onUp();
     if (hadFailed) this.events.onRecovered(this.dialledAt);
@@ -339,15 +323,15 @@ export class Link {
 
   private onDown(reason: RaftError): void {
     const { state, replacement } = this;
-    const problem = handshakeProblem(this.peer.id, reason, this.wasBrokenOff);
-    this.wasBrokenOff = reason.details.isBrokenOff === true;
+    const problem = this.diagnosis.problemOf(this.peer, reason);
     this.events.onFailed(problem);
     this.failures++;
     this.outbox.clear();
     const wasStable = state.name === 'up' && this.now() - state.since >= stableMs;
-    if (state.name === 'up') this.flaps = wasStable ? 0 : this.flaps + 1;
-    if (state.name === 'up' && this.flaps > loggedFlaps) this.log('debug', reason.message);
-    else this.logFailure(reason, problem);
+    const lost = wasStable ? 'stable connection' : 'brief connection';
+    const { peer, failures, connections } = this;
+    const after = state.name === 'up' ? lost : 'dial';
+    this.diagnosis.failed({ peer, reason, problem, after, failures, hasEverConnected: connections > 0 });
     if (replacement !== undefined) {
       this.state = { name: 'dialling', connection: replacement };
     } else if (wasStable) {
@@ -386,27 +370,6 @@ export class Link {
     const message = `a message of ${bytes} bytes was dropped: it exceeds maxMessageBytes of this node or of ${peer}; raise that limit`;
     this.environment.throttle.log('error', `oversize ${peer} ${this.purpose.lane}`, { peer, ...this.purpose }, message);
     this.events.onLoss(`it does not accept a message of ${bytes} bytes`);
-  }
-
-  /** Logs a peer that is down once, not at every attempt. */
-  private logFailure(reason: RaftError, mismatch: AddressProblem | undefined): void {
-    this.firstFailedAt ??= this.now();
-    // A peer that restarts closes its connections once, and is then not listening for a while.
-    const waitedMs = this.now() - this.firstFailedAt;
-    const hasLeft =
-      this.connections > 0 && waitedMs < startGraceMs && this.flaps <= 1 && reason.details.mayBeRestart === true;
-    if (hasLeft || isStillStarting(reason, waitedMs)) {
-      this.log(this.failures === 1 ? 'info' : 'debug', reason.message);
-      return;
-    }
-    const problem =
-      mismatch ?? (this.connections === 0 ? familyProblem(this.peer.address, this.environment) : undefined);
-    const message = reason.message + (problem === undefined ? '' : `; ${problem.message}: ${problem.nextStep}`);
-    // A handshake is broken off by a close or a reset at random, which is no news.
-    const failure = mismatch !== undefined && reason.details.isBrokenOff === true ? mismatch.message : reason.message;
-    const isNews = failure !== this.lastFailure && reason.details.retryAfterMs === undefined;
-    if (isNews) this.lastFailure = failure;
-    this.log(isNews ? 'warn' : 'debug', message);
   }
 
   private log(level: 'debug' | 'info' | 'warn' | 'error', message: string): void {

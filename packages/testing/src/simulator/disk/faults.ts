@@ -19,8 +19,8 @@ export interface DiskBehaviour {
   fullUntil: number;
 }
 
-export function healthyDisk(minLatencyMs = 0.2, maxLatencyMs = 3): DiskBehaviour {
-  return { minLatencyMs, maxLatencyMs, outOfOrder: false, hung: false, armed: null, fullUntil: 0 };
+export function healthyDisk(): DiskBehaviour {
+  return { minLatencyMs: 0.2, maxLatencyMs: 3, outOfOrder: false, hung: false, armed: null, fullUntil: 0 };
 }
 
 /** Milliseconds of one operation. */

@@ -4,7 +4,7 @@ import { setImmediate as nextIteration, setTimeout as sleep } from 'node:timers/
 const minPauseMs = 5;
 
 /** Limits background work to half of the time. */
-export class Pace {
+export class Throttle {
   #workedMs = 0;
   #resumedAt = performance.now();
 

@@ -5,7 +5,7 @@ import { maxTimerMs } from '../schema/value-type.js';
  * Polls files, which also works for replaced files and mounted volumes. A change is reported after one more interval
  * without changes, because the file may still be being written.
  */
-export class FileWatch {
+export class ConfigWatch {
   #settling: NodeJS.Timeout | undefined;
   #retry: NodeJS.Timeout | undefined;
   #isStopped = false;
@@ -23,7 +23,7 @@ export class FileWatch {
     this.#changed();
   }
 
-  /** Reports a change again after so many intervals, unless one is reported before. */
+  /** Reports a change again after `intervals` polling intervals, unless a change is reported earlier. */
   repeat(intervals = 1): void {
     clearTimeout(this.#retry);
     const delayMs = Math.min(intervals * this.#intervalMs, maxTimerMs);
