@@ -12,14 +12,16 @@ import { newFolder } from '../vitest/folders.ts';
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 120_000 });
 
-const [core, kv] = [packages.get('@raft/core'), packages.get('@raft/kv')];
+const core = packages.get('@raft/core');
+const kv = packages.get('@raft/kv');
 const inVersion = (source, version) => ({ ...source, manifest: { ...source.manifest, version } });
 const vendor = newFolder();
 const tarball = (name, version) => join(vendor, `raft-${name}-${version}.tgz`);
 
 beforeAll(async () => {
-  for (const version of ['98.0.0', '99.0.0'])
+  for (const version of ['98.0.0', '99.0.0']) {
     await writeTarballs(vendor, [inVersion(core, version), inVersion(kv, version)]);
+  }
   // Up to 0.6.0, a tarball had a range for the core.
   const fields = { ...tarballFields(kv), peerDependencies: { '@raft/core': '~0.1.0' } };
   copyPackage(inVersion(kv, '0.1.0'), join(vendor, 'package'), fields);

@@ -130,7 +130,8 @@ test('every test file is either quick or slow, and every package has quick ones'
       RAFT_VARIANTS: '0',
     });
   const files = linesOf('git', ['ls-files', '-co', '--exclude-standard', '*.test.*[jt]s', '*.test.tsx']);
-  const [quick, slow] = [listed('quick'), listed('all', '.slow.test.ts', ...testFiles.filter(hasOnlyVariants))];
+  const quick = listed('quick');
+  const slow = listed('all', '.slow.test.ts', ...testFiles.filter(hasOnlyVariants));
   expect([...quick, ...slow].sort()).toEqual(files.filter((file) => existsSync(join(root, file))).sort());
   expect([...packages, ...apps].filter((folder) => !quick.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
 });

@@ -10,7 +10,8 @@ export function replaceResolver(answer: string): { answer: string } {
   const { lookup } = dns;
   const spy = vi.spyOn(dns, 'lookup').mockImplementation((host, ...rest) => {
     if (host !== hostName) return lookup(host, ...rest);
-    const [done, code] = [rest.at(-1), resolver.answer];
+    const done = rest.at(-1);
+    const code = resolver.answer;
     if (code.startsWith('E')) process.nextTick(done, Object.assign(new Error(`getaddrinfo ${code}`), { code }));
     else if (code !== 'silent') process.nextTick(done, null, [{ address: code, family: code.includes(':') ? 6 : 4 }]);
   });

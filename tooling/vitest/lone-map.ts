@@ -75,4 +75,3 @@ export async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
 }
 
 export const set = (key, value: unknown = 1, rest = {}) => ({ type: 'set', key, value, ...rest });
-export const times = (length: number, make) => Array.from({ length }, (_, i) => make(i));

@@ -1,4 +1,3 @@
-import { expect } from 'vitest';
 import { Program } from '../processes/program.mjs';
 
 export { newFolder } from './folders.ts';
@@ -33,5 +32,3 @@ export function recordingLogger() {
   const warnings: string[] = [];
   return { warnings, trace() {}, debug() {}, info() {}, error() {}, warn: (_, message) => warnings.push(message) };
 }
-
-export const eventually = (read) => expect.poll(read, { timeout: 30_000 });

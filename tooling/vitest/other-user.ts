@@ -12,7 +12,8 @@ export const nobody = 65_534;
  * sees it at another path, to which its arguments are changed.
  */
 export function asUser(uid: number, file: string, args: readonly string[]): Program {
-  const [checkout, visible] = [resolve(root), newFolder()];
+  const checkout = resolve(root);
+  const visible = newFolder();
   chmodSync(visible, 0o755);
   const script = `mount --bind "$1" "$2" && shift 2 && exec setpriv --reuid ${uid} --regid ${uid} --clear-groups "$@"`;
   const command = [file, ...args].map((word) => word.replaceAll(`${checkout}/`, `${visible}/`));

@@ -12,7 +12,8 @@ import { steadyClock } from './steady-clock.ts';
 export function testPeerNames(make) {
   async function start(nodeId, options = {}) {
     const transport = make({ host: '127.0.0.1', port: 0, ...options });
-    const [hints, logger] = [[], new RecordingLogger()];
+    const hints: unknown[] = [];
+    const logger = new RecordingLogger();
     const listen = transport.start.bind(transport);
     transport.start = (context) => listen({ ...context, clock: steadyClock(), onPeerDown: (id) => hints.push(id) });
     const node = new TestNode({ clusterId: 'c', nodeId, incarnation: nodeId }, transport, { logger });

@@ -20,7 +20,8 @@ const self = { id: 'a', address: '127.0.0.1', port: 7_000 };
 export function selfRegistrationTests({ name, service, ttlMs, setup }: Registry): void {
   const two = async (): Promise<[Discovery, Discovery]> => {
     const { create } = setup();
-    const [a, b] = [create(), create()];
+    const a = create();
+    const b = create();
     await Promise.all([a.start(), b.start()]);
     return [a, b];
   };

@@ -7,7 +7,8 @@ const stepMs = 50;
  * would otherwise cost a cluster its leader, or a transport its connection, in the middle of a test.
  */
 export function steadyClock(): Clock {
-  let [readAt, stalledMs] = [systemClock.now(), 0];
+  let readAt = systemClock.now();
+  let stalledMs = 0;
   const wallOffset = systemClock.wallNow() - readAt;
   function now(): number {
     const time = systemClock.now();

@@ -118,9 +118,11 @@ const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(reso
 /** Polls until `check` holds. Rejects at the deadline, and says what was awaited. */
 export async function until(check: () => boolean, options: UntilOptions = {}): Promise<void> {
   const { what, withinMs = 120_000, withinRealMs = 50_000, step = nextTurn } = options;
-  const [start, realStart] = [clock.now(), performance.now()];
+  const start = clock.now();
+  const realStart = performance.now();
   for (let steps = 1; !check(); steps++) {
-    const [ms, realMs] = [clock.now() - start, performance.now() - realStart];
+    const ms = clock.now() - start;
+    const realMs = performance.now() - realStart;
     if (ms > withinMs || realMs > withinRealMs) {
       throw new Error(
         `still false after ${Math.round(ms)} virtual ms (${Math.round(realMs)} real ms): ${what ?? check}`,

@@ -85,8 +85,9 @@ it('only /healthz is open without credentials', async () => {
     'GET /watch?prefix=',
     'GET /leases/1',
   ];
-  for (const line of [...lines, 'GET /status', 'GET /status/hash', 'GET /healthz/../kv'])
+  for (const line of [...lines, 'GET /status', 'GET /status/hash', 'GET /healthz/../kv']) {
     expect(await statusOf(line), line).toBe(401);
+  }
   expect(await statusOf('GET /kv/b/x', { headers: { authorization: 'Bearer wrong' } })).toBe(401);
   expect(await statusOf('GET /healthz')).toBe(200);
 });
@@ -127,7 +128,8 @@ it('a user reaches only its keys', async () => {
 });
 
 it('an open watch ends when its token is removed', async () => {
-  const [revoked, kept] = [await open('GET /watch?prefix=a/', reader), await open('GET /watch?prefix=a/', alice)];
+  const revoked = await open('GET /watch?prefix=a/', reader);
+  const kept = await open('GET /watch?prefix=a/', alice);
   configure({ admin: 'admin', alice: 'user' });
   await node.prints(/"applied":\["admin_api.tokens"\]/);
   await ask('PUT /kv/a/later', admin, 1);

@@ -14,8 +14,9 @@ async function servesAndRestarts(more: NodeJS.ProcessEnv): Promise<void> {
     for (const count of [1, 2]) {
       const programs = ['1', '2', '3'].map((number) => run('composed', [number], env));
       await Promise.all(programs.map((program) => program.prints(/serves/)));
-      for (const number of [1, 2, 3])
+      for (const number of [1, 2, 3]) {
         await expect.poll(async () => (await fetch(`${urlOf(number)}/readyz`)).status, { timeout: 60_000 }).toBe(200);
+      }
       await adminClient({ url: urlOf(1) }).apply({ type: 'set', payload: { key: `run-${count}`, value: true } });
       expect((await adminClient({ url: urlOf(2) }).read({ type: 'count', prefix: '' })).value).toBe(count);
       expect(await (await fetch(`${urlOf(1)}/metrics`)).text()).toContain('raft_operations_total');

@@ -81,8 +81,9 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     }
     await go('data');
     const reader = adminClient({ url: home.url, token: 'read-token' });
-    for (const change of [() => reader.stepDown(), () => reader.apply({ type: 'delete', key: html })])
+    for (const change of [() => reader.stepDown(), () => reader.apply({ type: 'delete', key: html })]) {
       await expect(change()).rejects.toMatchObject({ code: 'RAFT_FORBIDDEN' });
+    }
     await button('Sign out').click();
     await signIn('admin-token');
   });

@@ -18,7 +18,8 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
     storage: memoryStorage(),
     transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
   });
-  const [server, kv] = [adminServer(node, { port: 0 }), new KvClient(node)];
+  const server = adminServer(node, { port: 0 });
+  const kv = new KvClient(node);
   let browser: TestBrowser;
   let page: Page;
 
@@ -36,7 +37,6 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
   const go = (route: string) => page.evaluate(`location.hash = '#/${route}'`);
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
   const firstRow = (table: string) => page.getByLabel(`Table of ${table}`).locator('tbody tr').first();
-  const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 30_000 });
   const find = async (id: string) => {
     await page.getByLabel('Job id').fill(id);
     await press('Find');
@@ -47,27 +47,27 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
     const handler = ({ value }: { value: string }) => value === 'fine' || Promise.reject(new Error(value));
     const worker = mails.work(handler, { concurrency: 100, onError() {} });
     await mails.pushMany(['fine', ...Array.from({ length: 300 }, () => 'old trouble')]);
-    await eventually(() => mails.counts()).toMatchObject({ dead: 300 });
+    await expect.poll(() => mails.counts()).toMatchObject({ dead: 300 });
     await expect(mails.finished(await mails.push(`fresh trouble ${html}`))).rejects.toThrow('fresh');
     await worker.stop();
     await go('queues/mails/dead/');
     expect(await firstRow('jobs').textContent()).toContain(`Error: fresh trouble ${html}`);
-    await eventually(() => page.locator('figcaption').allTextContents()).toEqual([
-      expect.stringMatching(/^Completed1 since/),
-      expect.stringMatching(/^Dead letters301 since/),
-    ]);
+    await expect
+      .poll(() => page.locator('figcaption').allTextContents())
+      .toEqual([expect.stringMatching(/^Completed1 since/), expect.stringMatching(/^Dead letters301 since/)]);
     expect(await violationsOn(page)).toEqual([]);
     await press('Retry all dead jobs');
     await page.getByText('now 301, run again').waitFor();
     expect(await mails.counts()).toMatchObject({ dead: 301 });
     await press('Confirm');
-    await eventually(() => mails.counts()).toMatchObject({ dead: 0, waiting: 301 });
+    await expect.poll(() => mails.counts()).toMatchObject({ dead: 0, waiting: 301 });
     await go('queues/mails/waiting/');
-    await eventually(() => firstRow('jobs').locator('.row-actions button').allTextContents()).toEqual(['Cancel']);
+    await expect.poll(() => firstRow('jobs').locator('.row-actions button').allTextContents()).toEqual(['Cancel']);
   });
 
   it('a job is found without leading zeros, shows the cause of its error, and is retried from its view', async () => {
-    const [hooks, [port]] = [queue(kv, 'hooks'), await freePorts(1)];
+    const hooks = queue(kv, 'hooks');
+    const [port] = await freePorts(1);
     const worker = hooks.work(() => fetch(`http://127.0.0.1:${port}/`), { onError() {} });
     const id = await hooks.push({}, { attempts: 1 });
     await expect(hooks.finished(id)).rejects.toThrow('fetch failed');
@@ -84,7 +84,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
       .getByRole('dialog')
       .getByRole('button', { name: `Retry job ${id}` })
       .click();
-    await eventually(() => hooks.get(id)).toMatchObject({ state: 'waiting' });
+    await expect.poll(() => hooks.get(id)).toMatchObject({ state: 'waiting' });
   });
 
   it('a job says which job of its group holds it up, and is cancelled from its view', async () => {
@@ -96,7 +96,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
     await page.getByText(`It waits for job first, because the jobs of the group ${html} run`).waitFor();
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel job 42' }).click();
     await press('Confirm');
-    await eventually(() => orders.get('42')).toBeNull();
+    await expect.poll(() => orders.get('42')).toBeNull();
     expect(browser.complaints).toEqual([]);
   });
 
@@ -155,10 +155,12 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
       await behind.getByRole('button', { name: 'Cancel' }).click();
       return failure;
     };
-    for (const kind of ['200 with JSON', '204', '403 with a problem', 'a redirect to a login page'])
+    for (const kind of ['200 with JSON', '204', '403 with a problem', 'a redirect to a login page']) {
       expect(await attempt('Take snapshot', kind)).toMatch(/a proxy or a login page. It may have taken effect/);
-    for (const kind of ['200 with HTML', '200 with other bytes'])
+    }
+    for (const kind of ['200 with HTML', '200 with other bytes']) {
       expect(await attempt('Download backup', kind)).toContain('the node did not answer');
+    }
     await behind.close();
   });
 });

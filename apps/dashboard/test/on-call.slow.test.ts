@@ -5,6 +5,7 @@ import { KvClient, KvStateMachine } from '@raft/kv';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { whyNoService } from '../../../tooling/services/index.mjs';
+import { range } from '../../../tooling/vitest/lists.ts';
 import { TestBrowser, violationsOn } from './support/browser.js';
 import { html } from './support/cluster.js';
 
@@ -56,7 +57,6 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
   }
   const shows = (where: string, hasText: string | RegExp) => page.locator(where).filter({ hasText }).first().waitFor();
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).click();
-  const range = (length: number) => Array.from({ length }, (_, i) => i);
 
   it('the overview links to dead letters, queues without a worker and overdue schedules', async () => {
     const mails = queue(kv.namespace('team/'), html);
@@ -153,8 +153,9 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
     for (const i of range(200)) await kv.set('key', i);
     await open('');
     const lags: number[] = [];
-    for (const node of nodes)
+    for (const node of nodes) {
       node.on('role.leader', () => lags.push(...node.clusterInfo().nodes.map(({ lag }) => lag ?? 0)));
+    }
     for (const _ of range(3)) {
       await expect.poll(() => nodes.some(({ isLeader }) => isLeader), { timeout: 30_000 }).toBe(true);
       const at = nodes.findIndex(({ isLeader }) => isLeader);

@@ -56,7 +56,6 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('teams in Chromi
   const fill = (label: string, text: string) => page.getByLabel(label).fill(text);
   const shows = (table: string, hasText: string | RegExp) =>
     page.getByLabel(`Table of ${table}`).filter({ hasText }).waitFor();
-  const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 30_000 });
   const lists = [
     ['Data', 'locks', 'deploy'],
     ['Schedules', 'schedules', 'report'],
@@ -151,7 +150,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('teams in Chromi
     await press('Set concurrency');
     await fill('The most jobs', '4');
     await press('Save');
-    await eventually(() => [worker.paused, worker.concurrency]).toEqual([true, 4]);
+    await expect.poll(() => [worker.paused, worker.concurrency]).toEqual([true, 4]);
     expect(await violationsOn(page)).toEqual([]);
     expect(browser.complaints).toEqual([]);
   });

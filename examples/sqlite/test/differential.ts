@@ -93,14 +93,16 @@ export async function compareWithPlainDatabase(seed, steps) {
   const plain = join(newFolder(), 'plain.db');
   plainly(plain, (database) => database.exec(schema));
 
-  let [failsIn, faults] = [0, 0];
+  let failsIn = 0;
+  let faults = 0;
   watchStatements((_, fail) => {
     if (--failsIn !== 0) return;
     faults++;
     fail({ rollsBack: next() < 0.7 });
   });
   let machine = openIn(newFolder(), application);
-  let [version, persisted] = [1, 0];
+  let version = 1;
+  let persisted = 0;
   const log = [];
   /** It has no faults, restarts or rejected commands, and commits each entry alone. The digests must equal its own. */
   const calm = openIn(newFolder(), application);
@@ -188,7 +190,9 @@ export async function compareWithPlainDatabase(seed, steps) {
       return append({ version });
     },
     async () => {
-      const [source, index, chunks] = [machine, log.length, []];
+      const source = machine;
+      const index = log.length;
+      const chunks = [];
       await underFaults(async () => {
         for await (const chunk of source.snapshot({ index })) chunks.push(Buffer.from(chunk));
       });

@@ -76,7 +76,8 @@ it('gives an adopted database to a new member, with what was in its WAL, and lea
   tags: ['variant'],
 }, async () => {
   const [a, b] = settingsOf('a', 'b');
-  const [live, file] = [plainDatabase(), join(newFolder(), 'old.db')];
+  const live = plainDatabase();
+  const file = join(newFolder(), 'old.db');
   const writer = connect(live);
   writer.exec('PRAGMA journal_mode = WAL; UPDATE products SET stock = 7');
   cpSync(dirname(live), dirname(file), { recursive: true });
@@ -85,7 +86,8 @@ it('gives an adopted database to a new member, with what was in its WAL, and lea
   const before = content();
   await adopt(shop, file, a);
   expect(content()).toEqual(before);
-  const [first, second] = [await start(a), await start(b)];
+  const first = await start(a);
+  const second = await start(b);
   await first.node.addNode('b', 'memory', 2, { learner: true, ...patient });
   expect(await stockAt(second.node)).toBe(7);
   await expect(adopt(shop, file, a)).rejects.toThrow(/adopt into a new directory/);
@@ -106,7 +108,8 @@ it.each([
 });
 
 it("adopts a member's database that is ahead of its recovered log", { tags: ['variant'] }, async () => {
-  const [[a], [next]] = [settingsOf('a'), settingsOf('a')];
+  const [a] = settingsOf('a');
+  const [next] = settingsOf('a');
   await adopt(shop, plainDatabase(), a);
   cpSync(join(a.dir, 'raft.db'), `${a.dir}.old`);
   const { node, stop } = await start(a);

@@ -72,7 +72,8 @@ it('migrates at the entry that raises the version, and then refuses older code',
 });
 
 it('keeps later writes out of a snapshot, even enough for a checkpoint of SQLite', async () => {
-  const [machine, copy] = [open(), open()];
+  const machine = open();
+  const copy = open();
   const resize = (bytes) => ({
     type: 'script',
     input: [`REPLACE INTO products VALUES ('tea', zeroblob(${bytes}), ${bytes})`],
@@ -146,7 +147,8 @@ it('refuses a database that is in use', () => {
 });
 
 it('keeps a WAL whose database was moved away', () => {
-  const [machine, folder] = [open(), newFolder()];
+  const machine = open();
+  const folder = newFolder();
   machine.persistThrough(5);
   cpSync(folders.get(machine), folder, { recursive: true });
   renameSync(join(folder, 'app.db'), join(folder, 'moved'));

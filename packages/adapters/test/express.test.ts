@@ -42,7 +42,8 @@ describe('express-session', () => {
       const headers = { cookie: response.headers.get('set-cookie').split(';')[0] };
       return async (instance, path = '/') => (await fetch(urls[instance] + path, { headers })).text();
     };
-    const [active, idle] = [await login(), await login()];
+    const active = await login();
+    const idle = await login();
     for (const instance of [1, 0, 1]) {
       await cluster.advance(3_000_000);
       expect(await active(instance)).toBe('ann');
@@ -106,7 +107,8 @@ describe('express-session', () => {
     await using cluster = await createTestCluster();
     const store = new RaftSessionStore(cluster.kv);
     await call(store, 'set', 'a', lasting(before));
-    const [poll, login] = [await load(store), await load(store)];
+    const poll = await load(store);
+    const login = await load(store);
     login.cookie.maxAge = after;
     await call(store, 'touch', 'a', login);
     const { version } = await cluster.kv.get('sessions/a');
@@ -150,7 +152,8 @@ describe('express-session', () => {
     using now = vi.spyOn(Date, 'now').mockReturnValue(0);
     await call(store, 'set', 'a', lasting(60_000));
     now.mockReturnValue(10_000);
-    const [poll, login] = [await load(store), await load(store)];
+    const poll = await load(store);
+    const login = await load(store);
     login.cookie.maxAge = 3_600_000;
     await Promise.all([poll.touch(), login].map((data) => call(store, 'touch', 'a', data)));
     expect((await call(store, 'get', 'a')).cookie.originalMaxAge).toBe(3_600_000);

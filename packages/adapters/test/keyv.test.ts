@@ -17,7 +17,8 @@ describe.each([
 
   it('shares entries between processes, and the map deletes the expired ones', async () => {
     await using cluster = await createTestCluster();
-    const [one, other] = [open(cluster.kv, 'n'), open(cluster.addProcess().kv, 'n')];
+    const one = open(cluster.kv, 'n');
+    const other = open(cluster.addProcess().kv, 'n');
     await one.set('brief', Buffer.from('bytes'), 60_000.5);
     expect(await one.setMany([{ key: 'kept', value: { a: 1 } }])).toEqual([true]);
     expect(await other.getMany(['brief', 'kept', 'none'])).toEqual([Buffer.from('bytes'), { a: 1 }, undefined]);
@@ -27,7 +28,8 @@ describe.each([
 
   it('takes any key, and clears only its namespace, however large', async () => {
     await using cluster = await createTestCluster();
-    const [one, other] = [open(cluster.kv, 'a'), open(cluster.kv, 'a/b')];
+    const one = open(cluster.kv, 'a');
+    const other = open(cluster.kv, 'a/b');
     const keys = ['b/c', 'x'.repeat(5_000), '\ud800', '\ud801', '\u0001a'];
     for (const [i, key] of keys.entries()) await one.set(key, i);
     const listed = new Map();

@@ -24,7 +24,8 @@ it.each([
   giveTo(next);
   const error = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED' });
   expect(() => permit.checkRead()).toThrow(error);
-  const [propose, deny] = [vi.fn(), vi.fn()];
+  const propose = vi.fn();
+  const deny = vi.fn();
   permit.write(1, propose, deny);
   expect([propose.mock.calls, deny.mock.calls]).toEqual([[], [[error]]]);
 });

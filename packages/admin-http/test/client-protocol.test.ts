@@ -4,10 +4,10 @@ import { RaftError } from '@raft/core';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
+import { times } from '../../../tooling/vitest/lists.ts';
 import { startCluster } from './support/cluster.js';
 
-const eventually = (check) => vi.waitFor(check, { timeout: 20_000, interval: 2 });
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 const watchOf = (id, fields = {}) => ['watch', id, ['all'], { from: 1, progressIntervalMs: 0, credit: 1, ...fields }];
 const readOf = (id, fields = {}) => ['read', id, 9_000, ['k'], fields];
 const applyOf = (id, ...fields) => ['apply', id, id, 9_000, [{ payload: { key: 'k', value: id } }], ...fields];
@@ -18,7 +18,8 @@ async function open({ server, node }, token = undefined) {
   const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const ws = new WebSocket(`${server.url}/client`, ['other', 'raft-client.v1'], { headers }).on('error', () => {});
   onTestFinished(() => ws.terminate());
-  const [received, statuses] = [[], []];
+  const received = [];
+  const statuses = [];
   ws.on('message', (data) => {
     for (const message of JSON.parse(String(data))) (message[0] === 'status' ? statuses : received).push(message);
   });
@@ -85,7 +86,8 @@ describe('roles', () => {
     send(watchOf(9));
     await next();
     const { node } = cluster.leader;
-    const [apply, read] = [vi.spyOn(node, 'apply'), vi.spyOn(node, 'read')];
+    const apply = vi.spyOn(node, 'apply');
+    const read = vi.spyOn(node, 'read');
     cluster.authenticator.replace({ apiKey: 'new-token' });
     send(...messages);
     expect(await next()).toMatchObject([['closing', { code: 'RAFT_UNAUTHENTICATED' }]]);
@@ -170,7 +172,8 @@ it('the status describes the node, names no leader without a quorum, and follows
 it('a client is told when the leader changes, and when the node or the server stops', async () => {
   await using cluster = await startCluster(['a', 'b']);
   const { leader, follower } = cluster;
-  const [first, second] = [await open(leader), await open(follower)];
+  const first = await open(leader);
+  const second = await open(follower);
   await leader.node.transferLeadership();
   await eventually(() => expect(first.statuses.at(-1)[1].leader).toBe(follower.node.nodeId));
   await Promise.all([leader.node.stop({ graceful: false }), follower.server.stop()]);
@@ -199,7 +202,8 @@ describe('a watch', () => {
       3: () => ({ events: [1n], index: 3 }),
     };
     const watches = endlessWatches(cluster.leader.node, (index) => endings[index]?.() ?? { events: [], index });
-    const [one, other] = [await open(cluster.leader), await open(cluster.leader)];
+    const one = await open(cluster.leader);
+    const other = await open(cluster.leader);
     for (const [{ send, next }, messages, expected] of [
       [one, [watchOf(1, { from: 2 })], errorOf(1, 'RAFT_COMPACTED')],
       [one, [watchOf(1, { from: 3 })], errorOf(1, 'RAFT_INVALID_COMMAND')],

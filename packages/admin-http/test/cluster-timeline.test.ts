@@ -40,10 +40,8 @@ it.each([
 ])('%s with %j alone is not told', (type, data) => expect(timeline({ a: [[5, type, data]] })).toEqual([]));
 
 it('a quorum is regained only if it was lost since the start', () => {
-  const [lost, achieved] = [
-    [1, 'cluster.quorum.lost'],
-    [3, 'cluster.quorum.achieved'],
-  ];
+  const lost = [1, 'cluster.quorum.lost'];
+  const achieved = [3, 'cluster.quorum.achieved'];
   const texts = textsOf({ a: [lost, achieved], b: [lost, [2, 'node.started'], achieved] });
   expect(texts[0]).toBe('a regained contact with a quorum');
 });

@@ -35,7 +35,8 @@ describe('a token', () => {
   it.each(['/events', '/backup'])('that is removed ends its stream of %s', async (path) => {
     const authenticator = tokenAuthenticator({ tokens });
     const { get, node } = await startApi({ access: accessControl({ authenticator }) });
-    const [removed, kept] = [await get(path, as('admin')), await get('/events', as('read'))];
+    const removed = await get(path, as('admin'));
+    const kept = await get('/events', as('read'));
     authenticator.replace({ tokens: tokens.filter(({ role }) => role !== 'admin') });
     await node.barrier();
     await expect(removed.arrayBuffer()).rejects.toMatchObject({ code: 'RAFT_UNAUTHENTICATED' });

@@ -73,7 +73,8 @@ it('rejects streams above the limit, until one is cancelled or aborted', async (
 
 it('disconnects a client that stops reading, and keeps a quiet one', async () => {
   const { open } = setUp({ streams: 2 });
-  const [stuck, quiet] = [open(), collect(open())];
+  const stuck = open();
+  const quiet = collect(open());
   await vi.advanceTimersByTimeAsync(80_000);
   await expect(stuck.getReader().read()).rejects.toThrow('does not read');
   expect(quiet).toMatchObject({ hasEnded: false, text: expect.stringContaining(': keep-alive') });

@@ -12,7 +12,8 @@ const MiB = 1024 * 1024;
 async function startFull() {
   const { api } = await startApi();
   const budget = new ByteBudget({ maxBufferedBytes: 2 * MiB });
-  const [other, own] = [budget.open(() => {}), budget.open(() => {})];
+  const other = budget.open(() => {});
+  const own = budget.open(() => {});
   onTestFinished(() => void [other.close(), own.close()]);
   other.queue(2 * MiB);
   const response = new EventEmitter();

@@ -80,8 +80,9 @@ async function asMessage(url: string, token: string, name: string, { args = [], 
   const ws = new WebSocket(`${url}/client`, clientProtocol, { headers: { authorization: `Bearer ${token}` } });
   const outcome = new Promise((resolve) => {
     ws.on('message', (data) => {
-      for (const [type, , value] of JSON.parse(String(data)))
+      for (const [type, , value] of JSON.parse(String(data))) {
         if (type !== 'status') resolve(type === 'error' ? value.code : 'done');
+      }
     });
   });
   await once(ws, 'open');
@@ -108,7 +109,8 @@ describe.each(Object.keys(adminOperations))('%s', (name) => {
   const { route, role, allowsUsers = false } = adminOperations[name];
 
   it.each(roles)('has the same outcome and audit record in both forms for the role %s', async (token) => {
-    const [http, message] = [await observe(overHttp, token, name), await observe(asMessage, token, name)];
+    const http = await observe(overHttp, token, name);
+    const message = await observe(asMessage, token, name);
     const isAllowed = token === 'user' ? allowsUsers : roles.indexOf(token) >= roles.indexOf(role);
     expect(http.outcome).toBe(isAllowed ? 'done' : 'RAFT_FORBIDDEN');
     expect(message.outcome).toBe(http.outcome);

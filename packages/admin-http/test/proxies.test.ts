@@ -41,10 +41,12 @@ it.each(Object.keys(foreignAnswers))('%s from a gateway is neither a result nor 
   gateway.answerFor = ({ url }) => (url.includes('/status') ? undefined : foreignAnswers[kind]);
   for (const [name, ...args] of changes) await expect(client[name](...args), name).rejects.toMatchObject(inDoubt);
   const lists = kind === '200 with an empty list' ? ['nodes', 'snapshots'] : [];
-  for (const [name, ...args] of reads.filter(([name]) => !lists.includes(name)))
+  for (const [name, ...args] of reads.filter(([name]) => !lists.includes(name))) {
     await expect(client[name](...args), name).rejects.toMatchObject(unanswered);
-  for (const name of ['backup', 'events', 'recentEvents'])
+  }
+  for (const name of ['backup', 'events', 'recentEvents']) {
     await expect(client[name]().next(), name).rejects.toMatchObject(unanswered);
+  }
   gateway.answerFor = () => foreignAnswers[kind];
   await expect(client.status()).rejects.toMatchObject(unanswered);
   await expect(client.reload()).rejects.toMatchObject(inDoubt);
@@ -130,8 +132,9 @@ it('a backup passes in chunks of any size, and no beginning of it does', async (
   const backup = await buffer(cluster.leader.client.backup());
   const passed = (chunks) => buffer(ReadableStream.from(chunks).pipeThrough(wholeBackup()));
   expect(await passed([...backup].map((byte) => Uint8Array.of(byte)))).toEqual(backup);
-  for (let length = 0; length < backup.length; length++)
+  for (let length = 0; length < backup.length; length++) {
     await expect(passed([backup.subarray(0, length)])).rejects.toThrow('cut off');
+  }
 });
 
 it('streams ask proxies not to hold them back, and metrics state their length', async () => {

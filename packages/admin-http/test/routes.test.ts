@@ -41,8 +41,9 @@ describe('status routes', () => {
     '/openapi.json',
     '/metrics?format=json',
   ])('GET %s answers on every node', async (path) => {
-    for (const member of [cluster.follower, cluster.leader])
+    for (const member of [cluster.follower, cluster.leader]) {
       await expect.poll(async () => (await ask('GET', path, undefined, member)).status).toBe(200);
+    }
   });
 
   it('the probes list their checks when asked, and leave some out', async () => {

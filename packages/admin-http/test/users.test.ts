@@ -75,7 +75,8 @@ describe('a user', () => {
   it.each(all)('reaches nothing outside its prefix with %s %s', async (method, path) => {
     const name = `${method} ${path}`;
     const ask = (prefix) => call('a', method, path.replace('{id}', 'n1'), bodies[name]?.(prefix));
-    const [own, other] = [await ask('a/'), await ask('b/')];
+    const own = await ask('a/');
+    const other = await ask('b/');
     expect([own.status, other.status]).toEqual(
       name in bodies ? [200, 403] : open.includes(name) ? [200, 200] : [403, 403],
     );
@@ -253,8 +254,9 @@ describe('a connection of a user', () => {
       client.next('batch', 30),
       client.next('index', 40),
     ]);
-    for (const id of [11, 21, 31, 51, 60, 61, 62, 63])
+    for (const id of [11, 21, 31, 51, 60, 61, 62, 63]) {
       expect((await client.next('error', id))[2].code).toBe('RAFT_FORBIDDEN');
+    }
     expect([JSON.stringify(client.received).includes('secret'), await kv.get('b/ws')]).toEqual([false, null]);
     expect(audit).toContainEqual(
       expect.objectContaining({

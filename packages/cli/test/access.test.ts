@@ -56,10 +56,8 @@ it('manages roles and users, with immediate effect on an open watch', async () =
   await using remote = await connect({ endpoints: endpoint, token });
   const kv = new KvClient(remote);
   await whole.set('shared/x', 1);
-  const [shared, own] = [
-    kv.namespace('shared/').watch({ prefix: '', initial: true }),
-    kv.watch({ prefix: 'c/', from: 1 }),
-  ];
+  const shared = kv.namespace('shared/').watch({ prefix: '', initial: true });
+  const own = kv.watch({ prefix: 'c/', from: 1 });
   expect((await shared.next()).value).toMatchObject({ key: 'x', value: 1 });
   const ended = shared.next().catch((error) => error);
   await admin('role revoke c shared/');
@@ -106,7 +104,8 @@ it('shows users and roles only to an administrator', async () => {
 
 it('runs every recipe in a namespace, apart from those of another', async () => {
   await using remote = await connect({ endpoints: endpoint, token: tokens.a });
-  const [kv, other] = [new KvClient(remote).namespace('a/').namespace('app/'), whole.namespace('b/')];
+  const kv = new KvClient(remote).namespace('a/').namespace('app/');
+  const other = whole.namespace('b/');
   const outside = () => Promise.all([whole.count({ end: 'a/app/' }), whole.count({ start: 'a/app0' })]);
   await using _theirs = await lock(other, 'l');
   await queue(other, 'q').push('theirs');
@@ -121,7 +120,8 @@ it('runs every recipe in a namespace, apart from those of another', async () => 
   const limited = () => rateLimit(kv, 'r', { limit: 1, windowMs: 60_000 });
   expect([(await limited()).allowed, (await limited()).allowed]).toEqual([true, false]);
 
-  const [jobs, next] = [queue(kv, 'q'), queue(kv.namespace('inner/'), 'q', { keepResultsMs: 60_000 })];
+  const jobs = queue(kv, 'q');
+  const next = queue(kv.namespace('inner/'), 'q', { keepResultsMs: 60_000 });
   const taking = jobs.take();
   await kv.txn({ then: [{ type: 'set', key: 'order', value: 1 }, jobs.pushStep('own', { priority: 1 })] });
   const job = await taking;
@@ -160,8 +160,9 @@ it('gives a user the commands of the map with --namespace', async () => {
     'cron list',
     'lease list',
     'lock l -- true',
-  ])
+  ]) {
     expect(await user(line), line).toMatchObject({ code: 0 });
+  }
   expect(await user('kv put k 1 --namespace b/')).toMatchObject(failure('may not write "b/k"'));
   expect(await user('kv limits')).toMatchObject(failure('may not read all keys'));
 });

@@ -29,8 +29,9 @@ async function roll(cluster, name, changesOf) {
   const acknowledged = [];
   let isOver = false;
   const writing = (async () => {
-    for (let i = 0; !isOver; i++, await sleep(50))
+    for (let i = 0; !isOver; i++, await sleep(50)) {
       if ((await cluster.ask(`kv put ${name}/${i}/ v`)).code === 0) acknowledged.push(`${name}/${i}/`);
+    }
   })();
   try {
     for (const id of ids) {
@@ -70,13 +71,14 @@ it.for(hosts)(
       registries.push({ type, endpoints: [server.url] });
     }
     const cluster = await withData(host);
-    for (const discovery of registries)
+    for (const discovery of registries) {
       await roll(cluster, discovery.type, (_, { port }) => ({
         discovery,
         peers: [],
         advertise_addr: '127.0.0.1',
         bind_port: port,
       }));
+    }
     const registered = async () => (await fetch(`${registries[1].endpoints[0]}/v1/catalog/service/raft`)).json();
     await expect.poll(registered, patiently).toHaveLength(3);
   },
@@ -85,8 +87,9 @@ it.for(hosts)(
 it.for(hosts)('%s: the transport, the secret and TLS change while all are stopped', slowly, async (host) => {
   const cluster = await withData(host);
   await restartAll(cluster, () => ({ transport: { type: 'tcp' } }));
-  for (const cluster_secret of ['the first secret of all', 'the second secret of all'])
+  for (const cluster_secret of ['the first secret of all', 'the second secret of all']) {
     await restartAll(cluster, () => ({ security: { cluster_secret } }));
+  }
   await restartAll(cluster, (id) => ({ security: cluster.tlsOf(id) }));
   await restartAll(cluster, (id) => {
     if (host === 'joinCluster') rmSync(join(cluster.members[id].dir, 'member.json'));

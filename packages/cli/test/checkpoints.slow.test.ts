@@ -8,14 +8,17 @@ import { CheckpointedDatabase } from '../../core/test/node/support/database.ts';
 import { raft } from './support/shell.ts';
 
 it('no tool takes a checkpoint for the state', async () => {
-  const [dir, files, [adminPort]] = [newFolder(), newFolder(), await freePorts(1)];
+  const dir = newFolder();
+  const files = newFolder();
+  const [adminPort] = await freePorts(1);
   const elsewhere = "is not in this store, but in the state machine's own database";
   {
     await using app = await joinCluster({ dir, adminPort, thread: false, stateMachine: new CheckpointedDatabase() });
     await app.snapshot();
     expect(await (await fetch(`http://127.0.0.1:${adminPort}/consensus/snapshots`)).text()).toContain(elsewhere);
   }
-  const [config, backup] = [join(files, 'raft.json'), join(files, 'backup')];
+  const config = join(files, 'raft.json');
+  const backup = join(files, 'backup');
   writeFileSync(
     config,
     JSON.stringify({ node_id: 'a', cluster_id: 'default', storage: { type: 'sqlite', path: dir } }),

@@ -64,8 +64,9 @@ it('without a quorum the exit code of status and health says so', async () => {
   const [left, ...others] = lonely.members;
   await Promise.all(others.map(({ node }) => node.stop({ graceful: false })));
   const there = { RAFT_ENDPOINT: left!.server.url };
-  for (const poll of ['status', 'health'])
+  for (const poll of ['status', 'health']) {
     await expect.poll(async () => (await raft([poll], there)).code, { timeout: 30_000 }).toBe(3);
+  }
 }, 60_000);
 
 describe('changing', () => {
@@ -99,8 +100,9 @@ describe('changing', () => {
       raft(['check', 'perf', '--dry-run'], env),
       raft(['certs', 'init', '--dir', 'no-such-folder', '--dry-run'], env),
     ]);
-    for (const { code, out, notes } of told)
+    for (const { code, out, notes } of told) {
       expect([code, out, notes]).toEqual([0, '', expect.stringMatching(/^would /)]);
+    }
     expect(cluster.leader.node.stats()).toMatchObject({ lastLogIndex, snapshotIndex });
   });
 

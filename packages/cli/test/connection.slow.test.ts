@@ -113,7 +113,9 @@ it('a client certificate from certs issue works as flags, variables and a contex
     checkIntervalMs: 0,
   });
   const host = await serve({ tls: { credentials }, access: accessControl() });
-  const [cacert, cert, key] = [file('ca.crt'), file('alice.crt'), file('alice.key')];
+  const cacert = file('ca.crt');
+  const cert = file('alice.crt');
+  const key = file('alice.key');
   const flags = ['-e', host, '--cacert', cacert, '--cert', relative('.', cert), '--key', key];
   const found = { code: 0, out: 'a\n' };
 

@@ -4,7 +4,7 @@ import { joinCluster } from '@raft/node';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { eventually, newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
+import { newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { logEnd, logStart, snapshotDataEnd, snapshotDataStart } from '../../core/src/disk/keys.ts';
 import { raft } from './support/shell.ts';
 
@@ -45,11 +45,12 @@ describe('--dir with a running member', () => {
   });
 
   it('serves the console only at its secret URL', async () => {
-    const [interrupt, lines] = [new AbortController(), []];
+    const interrupt = new AbortController();
+    const lines = [];
     const serving = raft(['--dir', dir, 'console', '-o', 'json'], {}, [], interrupt.signal, {
       out: (text) => lines.push(text),
     });
-    await eventually(() => lines.length).toBe(1);
+    await expect.poll(() => lines.length).toBe(1);
     const { url } = JSON.parse(lines[0]).data;
     expect(await (await fetch(url)).text()).toContain('<html');
     expect(await (await fetch(new URL('cluster', url))).json()).toMatchObject({ leader: 'a' });
@@ -71,7 +72,10 @@ describe('--dir with a stopped member', () => {
   });
 
   it.each([false, true])('backs up the snapshot and the log, and restores them; encrypted: %s', async (isEncrypted) => {
-    const [dir, restored, file, key] = [newFolder(), join(newFolder(), 'new'), newFile(), '0123456789abcdef'.repeat(4)];
+    const dir = newFolder();
+    const restored = join(newFolder(), 'new');
+    const file = newFile();
+    const key = '0123456789abcdef'.repeat(4);
     const config = isEncrypted ? { security: { enable_encryption: true, encryption_key: key } } : {};
     const env = isEncrypted ? { RAFT_SECURITY__ENABLE_ENCRYPTION: 'true', RAFT_SECURITY__ENCRYPTION_KEY: key } : {};
     const { kv, snapshot, stop } = await joinCluster({ dir, config });
@@ -105,7 +109,8 @@ describe('--dir with a stopped member', () => {
     ['has a corrupt log', corrupt(logStart, logEnd), 'is damaged: back up another member'],
     ['has a corrupt snapshot', corrupt(snapshotDataStart, snapshotDataEnd), 'is damaged: back up another member'],
   ])('writes no backup that may be incomplete, if it %s', async (what, prepare, cause) => {
-    const [dir, file] = [newFolder(), newFile()];
+    const dir = newFolder();
+    const file = newFile();
     const { kv, snapshot, stop } = await joinCluster({ dir });
     if (what.endsWith('snapshot')) await snapshot();
     for (const key of 'abc') await kv.set(key, 1);
@@ -119,7 +124,8 @@ describe('--dir with a stopped member', () => {
   });
 
   it('says which id a restore without --id has assumed', async () => {
-    const [dir, file] = [newFolder(), newFile()];
+    const dir = newFolder();
+    const file = newFile();
     const { stop } = await joinCluster({ dir });
     await stop();
     await outputIn(dir, `backup ${file}`);
@@ -128,7 +134,8 @@ describe('--dir with a stopped member', () => {
   });
 
   it('restores a cluster from one of its members, and recovers that member', async () => {
-    const [ports, file] = [await freePorts(3), newFile()];
+    const ports = await freePorts(3);
+    const file = newFile();
     const peers = `x=127.0.0.1:${ports[0]},y=127.0.0.1:${ports[1]}`;
     const newMembers = () =>
       ['x', 'y'].map((id) => ({ id, peers, dir: newFolder(), config: { ...quiet, cluster_id: 'shop' } }));
@@ -137,7 +144,8 @@ describe('--dir with a stopped member', () => {
       await apps[0].kv.set(key, 1);
       return apps[0].kv.count().finally(() => Promise.all(apps.map(({ stop }) => stop({ graceful: false }))));
     };
-    const [old, restored] = [newMembers(), newMembers()];
+    const old = newMembers();
+    const restored = newMembers();
     await countAfterWrite(old, 'first');
     await outputIn(old[0].dir, `backup ${file}`);
     for (const { dir, id } of restored) await outputIn(dir, `restore ${file} --id ${id}`);

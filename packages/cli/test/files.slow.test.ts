@@ -89,7 +89,8 @@ it('an unknown command is an error that says so', async () => {
 });
 
 it('certs init keeps the keys of a new directory out of git, and init accepts its own leftover .gitignore', async () => {
-  const [certs, cluster] = [join(folder, 'new-certs'), mkdtempSync(join(folder, 'cluster-'))];
+  const certs = join(folder, 'new-certs');
+  const cluster = mkdtempSync(join(folder, 'cluster-'));
   await raft(['certs', 'init', '--dir', certs]);
   expect(readFileSync(join(certs, '.gitignore'), 'utf8')).toBe('*.key\n');
   writeFileSync(join(cluster, '.gitignore'), 'mine');

@@ -79,7 +79,8 @@ it('records a new store, which joinCluster then opens with the map and with no o
 }, 60_000);
 
 it('starts with other addresses, without a record, and from a restored backup', async () => {
-  const [dir, backup] = [newFolder(), join(newFolder(), 'backup')];
+  const dir = newFolder();
+  const backup = join(newFolder(), 'backup');
   await (await server(dir)).run('kv put greeting hello', `backup ${backup}`);
   const moved = await server(dir);
   expect(await moved.run('kv get greeting')).toContain('hello');
@@ -91,7 +92,8 @@ it('starts with other addresses, without a record, and from a restored backup', 
 }, 90_000);
 
 it('lets one of several members drop its secret', async () => {
-  const [dir, ports] = [newFolder(), await freePorts(2)];
+  const dir = newFolder();
+  const ports = await freePorts(2);
   const cluster = { bind_port: ports[0], peers: [`a=127.0.0.1:${ports[0]}`, `b=127.0.0.1:${ports[1]}`] };
   await (await server(dir, { ...cluster, security: { cluster_secret: secret } })).run();
   expect(JSON.parse(readFileSync(join(dir, 'member.json'), 'utf8'))).toMatchObject({ hasPeers: true });

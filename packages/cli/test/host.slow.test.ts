@@ -86,7 +86,8 @@ describe('output', { timeout: 120_000 }, () => {
 /** A configuration file in a folder of the service's user, whose data directory does not exist yet. */
 async function configured(type = 'sqlite') {
   const folder = newFolder();
-  const [file, data] = [join(folder, 'node.yaml'), join(folder, 'state', 'data')];
+  const file = join(folder, 'node.yaml');
+  const data = join(folder, 'state', 'data');
   const [port] = await freePorts(1);
   const consensus = {
     node_id: 'a',

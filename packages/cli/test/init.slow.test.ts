@@ -25,8 +25,9 @@ it('the cluster of `raft init` starts without a warning, and is closed to anybod
   const env = variablesOf(file);
 
   const stop = new AbortController();
-  for (const { config } of nodes)
+  for (const { config } of nodes) {
     expect(await raft(['config', 'validate', '--strict', config], env)).toMatchObject({ code: 0 });
+  }
   const runs = nodes.map(({ config }) => raft(['start', '-c', config], env, [], stop.signal));
   onTestFinished(async () => void (await Promise.all([stop.abort(), ...runs])));
   await expect.poll(() => raft(['kv', 'put', 'a', 'hunter2'], env), { timeout: 60_000 }).toMatchObject({ code: 0 });

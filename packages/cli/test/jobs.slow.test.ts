@@ -38,8 +38,9 @@ it('lists, shows, pauses, retries and removes the jobs of a queue', async () => 
     encoding: 'base64',
   });
   expect(await run(`queue retry mail/eu ${dead[0]} ${bytes}`)).toMatchObject(failure('is waiting'));
-  for (const verb of ['retry', 'remove'])
+  for (const verb of ['retry', 'remove']) {
     expect(await run(`queue ${verb} mail/eu`)).toMatchObject(failure('give either'));
+  }
   await run('queue remove mail/eu --state dead', 'n');
   expect(await out(`queue remove mail/eu ${dead[0]} --yes`)).toBe('removed 1 job\n');
   expect([await out(`queue retry mail/eu ${dead[1]}`), await out('queue retry mail/eu --all')]).toEqual(
@@ -71,7 +72,6 @@ it('lists, shows, pauses, runs and removes a schedule', async () => {
   expect(await run('cron run report')).toMatchObject(failure("no schedule 'report'"));
 });
 
-const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 20_000 });
 const env = () => ({ RAFT_ENDPOINT: cluster.leader.server.url });
 
 it.each(['team-a/', 'a@b/c/', 'plain'])('lists and accepts the names in the namespace %s', async (namespace) => {
@@ -121,7 +121,7 @@ it('follows a job by its own id from the push to its record', async () => {
   const following = raft(['queue', 'events', 'own', '--from', String(from)], env(), [], stop.signal, {
     out: (line) => void types.push(JSON.parse(line).type),
   });
-  await eventually(() => types).toEqual(['waiting', 'active', 'progress', 'completed']);
+  await expect.poll(() => types).toEqual(['waiting', 'active', 'progress', 'completed']);
   stop.abort();
   expect((await following).code).toBe(0);
   expect(await out('queue remove own first --yes')).toBe('removed 1 job\n');
@@ -147,10 +147,10 @@ it('says why a dead letter is not retried', async () => {
 
 it('pauses a worker, and changes its concurrency', async () => {
   await using worker = queue(kv, 'worked').work(() => {});
-  await eventually(() => data('queue workers worked')).toHaveLength(1);
+  await expect.poll(() => data('queue workers worked')).toHaveLength(1);
   const [{ id }] = await data('queue workers worked');
   await run(`queue worker worked ${id} --pause --concurrency 7`);
-  await eventually(() => [worker.paused, worker.concurrency]).toEqual([true, 7]);
+  await expect.poll(() => [worker.paused, worker.concurrency]).toEqual([true, 7]);
 });
 
 it('stores, pages and removes the schedules of a queue', async () => {
@@ -174,7 +174,7 @@ it('imports schedules, retention and dead letters from a cluster that has run fo
   expect(await out('kv export --namespace new/')).not.toContain(':9000000000');
   expect(await data('queue show q@new/')).toMatchObject({ dead: 1, retention: { dead: { maxAgeMs: 3_600_000 } } });
   const { waiting } = await data('queue show q@new/');
-  await eventually(async () => (await data('queue show q@new/')).waiting).toBeGreaterThan(waiting);
+  await expect.poll(async () => (await data('queue show q@new/')).waiting).toBeGreaterThan(waiting);
 });
 
 it('pages through dead jobs, newest first', async () => {

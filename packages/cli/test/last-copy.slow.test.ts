@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { joinCluster } from '@raft/node';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { eventually, newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
+import { newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { raft } from './support/shell.ts';
 
 async function twoMembers() {
@@ -30,9 +30,9 @@ it('without a quorum, the commands advise a backup first, and that backup works'
   await lost.stop({ graceful: false });
 
   const backupFirst = /^(?:(?!\bstop\b).)*backup FILE --stale.* another machine.*\bstop\b/s;
-  await eventually(async () => (await run('why')).out).toMatch(backupFirst);
+  await expect.poll(async () => (await run('why')).out).toMatch(backupFirst);
   expect((await run('status')).notes).toMatch(backupFirst);
-  await eventually(async () => (await run('leader')).notes).toMatch(backupFirst);
+  await expect.poll(async () => (await run('leader')).notes).toMatch(backupFirst);
   expect((await run('recover')).notes).toMatch(backupFirst);
   const stale = join(newFolder(), 'backup');
   expect(await run('backup', stale, '--stale')).toMatchObject({ code: 0 });
@@ -46,7 +46,7 @@ it('a survivor that has applied nothing since its restart is to be copied while 
   await apps[0].kv.set('kept', 'yes');
   await Promise.all(apps.map(({ stop }) => stop({ graceful: false })));
   await using _restarted = program(members[0], 'await raft.joinCluster(options);');
-  await eventually(async () => (await raft(['--dir', dir, 'why'])).out).toContain('--stale');
+  await expect.poll(async () => (await raft(['--dir', dir, 'why'])).out).toContain('--stale');
 
   const { notes } = await raft(['--dir', dir, 'backup', join(newFolder(), 'backup'), '--stale']);
   expect(notes).toMatch(/^(?:(?!\bstop\b).)*to another machine while it runs/s);

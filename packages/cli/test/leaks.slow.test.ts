@@ -15,7 +15,8 @@ const secondsPerDay = 86_400;
 /** What must be left of a certificate's life when it is loaded, for the members to renew their connections. */
 const marginMs = 5_000;
 const endOf = (cert: string): number => Date.parse(new X509Certificate(cert).validTo);
-const [listLoaded, reloaded] = ['the revocation list was loaded', 'TLS credentials were reloaded'];
+const listLoaded = 'the revocation list was loaded';
+const reloaded = 'TLS credentials were reloaded';
 
 /** A busy machine can take longer to put a certificate to use than it lasts. It is then issued with twice the life. */
 async function withShortLife<T>(seconds: number, use: (days: number) => Promise<T>): Promise<T> {

@@ -11,7 +11,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 it('dry runs check and write nothing, and a stopped member is reset in one step', async () => {
   await using cluster = await startCluster(['a', 'b', 'c']);
   const env = { RAFT_ENDPOINT: cluster.leader.server.url };
-  const [file, config] = [join(folder, 'backup'), join(folder, 'd.yaml')];
+  const file = join(folder, 'backup');
+  const config = join(folder, 'd.yaml');
   const storage = `  storage: { type: sqlite, path: ${join(folder, 'd')} }\n`;
   writeFileSync(config, `consensus:\n  node_id: d\n  advertise_addr: 127.0.0.1\n${storage}`);
   expect((await raft(['backup', file, '--dry-run'], env)).code).toBe(0);

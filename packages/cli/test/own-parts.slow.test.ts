@@ -9,7 +9,8 @@ import { newFolder } from '../../../tooling/vitest/member-setting.ts';
 import { raft } from './support/shell.ts';
 
 it('a member with its own store is operated through its port, and never starts empty after a restore', async () => {
-  const [dir, file] = [newFolder(), join(newFolder(), 'backup')];
+  const dir = newFolder();
+  const file = join(newFolder(), 'backup');
   const [adminPort] = await freePorts(1);
   {
     await using member = await joinCluster({ dir, adminPort, thread: false, storage: memoryStorage() });

@@ -264,13 +264,14 @@ it.runIf(process.platform === 'linux').each([
   await step(certifying[id], '--dir', at('certs'));
   renameSync(at('n2'), at(id));
   for (const file of [`${id}.crt`, `${id}.key`]) copyFileSync(at('certs', file), at(id, file));
-  for (const file of [at('admin.env'), ...['n1', id, 'n3'].map((name) => at(name, 'node.yaml'))])
+  for (const file of [at('admin.env'), ...['n1', id, 'n3'].map((name) => at(name, 'node.yaml'))]) {
     writeFileSync(
       file,
       readFileSync(file, 'utf8')
         .replaceAll('127.0.0.2', '127.0.0.4')
         .replace(/\bn2\b/g, id),
     );
+  }
   env = variablesOf(at('admin.env'));
   if (id === 'n2') await step('raft member replace n2 n2 10.0.0.4:7000');
   launch(id);

@@ -25,7 +25,8 @@ afterAll(async () => {
 
 /** The input comes in chunks of 7 bytes, which split characters and lines. */
 async function run(args: string[], input?: Buffer | string) {
-  const [chunks, piped] = [[], Buffer.from(input ?? '')];
+  const chunks = [];
+  const piped = Buffer.from(input ?? '');
   const parts = Array.from({ length: Math.ceil(piped.length / 7) }, (_, i) => piped.subarray(7 * i, 7 * i + 7));
   const io = {
     outBytes: async (bytes) => void chunks.push(bytes),

@@ -38,7 +38,8 @@ it('raft wait warns like raft status while members differ, and still exits with 
 });
 
 it('raft wait keeps trying a member that does not listen yet', async () => {
-  const [interrupt, notes] = [new AbortController(), []];
+  const interrupt = new AbortController();
+  const notes = [];
   const note = (text) => {
     notes.push(text);
     interrupt.abort();

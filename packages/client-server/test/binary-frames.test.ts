@@ -103,7 +103,8 @@ it.each([
   ['txn', (kv) => kv.txn({ then: [set('k', long.repeat(2))] })],
 ])('the value of a %s is encoded once and parsed once', async (_, write) => {
   await using client = clientOf(true);
-  const [stringify, parse] = [vi.spyOn(JSON, 'stringify'), vi.spyOn(JSON, 'parse')];
+  const stringify = vi.spyOn(JSON, 'stringify');
+  const parse = vi.spyOn(JSON, 'parse');
   await write(client.kv);
   expect(stringify.mock.results.filter(({ value }) => value?.includes(long))).toHaveLength(1);
   expect(parse.mock.calls.filter(([text]) => text.includes(long))).toHaveLength(1);
@@ -138,8 +139,9 @@ it.each([1, 2, 3])('corrupt frames get a result or a typed error, and stop no me
     const [response] = await responsesTo(below(3) === 0 ? corrupt(frameOf([command])) : frameOf([corrupt(command)]));
     types.add(response[0]);
     if (response[0] !== 'result') expect(response.at(-1).code).toMatch(/^RAFT_(?!INTERNAL)/);
-    for (const entry of map.query({ type: 'range' }).entries)
+    for (const entry of map.query({ type: 'range' }).entries) {
       expect(() => jsonCodec().encode(entry.value)).not.toThrow();
+    }
   }
   expect(types).toEqual(new Set(['result', 'error', 'closing']));
   expect(node.state).toBe('running');

@@ -1,11 +1,11 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { times } from '../../../tooling/vitest/lists.ts';
 import { ClientServer } from '../src/index.ts';
 
 const MiB = 1024 * 1024;
 const large = 'x'.repeat(200_000);
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 const get = (id) => ['read', id, 30_000, [{ type: 'get', key: 'large' }], {}];
 
 /** Advances the fake time by 10 ms, after the server has done its work, which it spreads over event-loop iterations. */
@@ -52,8 +52,9 @@ async function start(options = {}) {
     };
     const connection = server.accept({
       send(frame, sent) {
-        for (const message of JSON.parse(frame))
+        for (const message of JSON.parse(frame)) {
           self.messages.push(message[0] === 'error' ? message : message.slice(0, 2));
+        }
         if (self.unsentBytes + frame.length < socketBytes) return sent();
         self.unsent.push(sent);
         self.unsentBytes += frame.length;
@@ -159,7 +160,8 @@ it('stops reading from a client whose requests have used its share, and refuses 
 
 it('reads on in a large frame only when there is room for it', async () => {
   const { client } = await start();
-  const [first, second] = [client(true), client(true)];
+  const first = client(true);
+  const second = client(true);
   for (const { connection } of [first, second]) connection.arriving(100_000);
   expect(first.isPaused).toBe(false);
   expect(second.isPaused).toBe(true);

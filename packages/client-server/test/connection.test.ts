@@ -58,7 +58,8 @@ it('a text frame may be passed as its bytes', () => {
 it('a frame above 64 KiB waits for room, and is refused after ten seconds', () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const server = new ClientServer(node, { maxBufferedBytes: 4 * 1024 * 1024 });
-  const [first, { connection, messages, pause }] = [accept(server), accept(server)];
+  const first = accept(server);
+  const { connection, messages, pause } = accept(server);
   first.connection.arriving(100_000);
   connection.arriving(64 * 1024);
   expect(pause).not.toHaveBeenCalled();

@@ -1,7 +1,8 @@
 import { deserialize, serialize } from 'node:v8';
 import { type Codec, rawCodec, TimeoutError } from '@raft/core';
 import { expect, it } from 'vitest';
-import { Cluster, range, until } from './support/cluster.js';
+import { range } from '../../../tooling/vitest/lists.ts';
+import { Cluster, until } from './support/cluster.js';
 
 it('applies concurrent commands in call order, beyond its window', async () => {
   await using cluster = await Cluster.start(1);
@@ -15,7 +16,8 @@ it('applies concurrent commands in call order, beyond its window', async () => {
 
 it('gives the errors that a node gives, and goes on', async () => {
   await using cluster = await Cluster.start(1, { maxBodyBytes: 4_000 }, { maxCommandBytes: 1_000 });
-  const [remote, { node }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { node } = cluster.leader;
   type Target = Pick<typeof node, 'apply' | 'read'>;
   const calls: ((target: Target) => Promise<unknown>)[] = [
     (target) => target.apply('x'.repeat(2_000)),
@@ -54,7 +56,8 @@ it('works after more invalid commands than can open a session', async () => {
 
 it('reports a command without a response as indeterminate, with the numbers to retry it', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { proxy, journal }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { proxy, journal } = cluster.leader;
   proxy.drops = 'responses';
   const stop = new AbortController();
   const aborted = remote.apply('a', { signal: stop.signal }).catch((error) => error);
@@ -106,7 +109,8 @@ it('uses a general-purpose codec for commands, results and events', async () => 
   const codec = { encode: serialize, decode: deserialize, encodesAnyValue: true };
   await using cluster = await Cluster.start(1, {}, { codec });
   const remote = await cluster.connect({ codec });
-  const [watch, command] = [remote.watch('all'), new Map([[1n, new Date(0)]])];
+  const watch = remote.watch('all');
+  const command = new Map([[1n, new Date(0)]]);
   await remote.apply(command);
   expect((await remote.read('last')).value).toEqual(command);
   expect((await watch.next()).value.events).toEqual([command]);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { range } from '../../../tooling/vitest/lists.ts';
 import type { RemoteNode } from '../src/index.js';
-import { Cluster, type Member, portOf, range, until } from './support/cluster.js';
+import { Cluster, type Member, portOf, until } from './support/cluster.js';
 import { TcpProxy } from './support/proxy.js';
 
 /**
@@ -12,7 +13,8 @@ async function survives(cluster: Cluster, remote: RemoteNode, fault: () => unkno
   const watching = (async () => {
     for await (const { events } of watch) seen.push(...events);
   })();
-  let [next, end] = [0, Number.POSITIVE_INFINITY];
+  let next = 0;
+  let end = Number.POSITIVE_INFINITY;
   const writers = range(50).map(async () => {
     while (next < end) {
       const n = next++;
@@ -65,7 +67,8 @@ it.each(Object.keys(faults))('nothing is lost, repeated or reordered when the le
 it('works through one address that leads to a follower, while the advertised URLs are dead', async () => {
   await using cluster = await Cluster.start(3);
   for (const { proxy } of cluster.members) proxy.close();
-  const [front, { follower }] = [await TcpProxy.start(), cluster];
+  const front = await TcpProxy.start();
+  const { follower } = cluster;
   front.target = () => portOf(follower);
   const remote = await cluster.connect({ endpoints: `http://${front.address}/consensus/` });
   await survives(cluster, remote, async () => {
@@ -95,7 +98,8 @@ it('a lagging node does not serve a state older than the client has seen', async
 
 it('gives up a silent connection, and names the problem of each endpoint', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { proxy }] = [await cluster.connect({ pingTimeoutMs: 500 }), cluster.leader];
+  const remote = await cluster.connect({ pingTimeoutMs: 500 });
+  const { proxy } = cluster.leader;
   proxy.drops = 'everything';
   await until(() =>
     expect(remote.read('count', { timeoutMs: 50 })).rejects.toMatchObject({

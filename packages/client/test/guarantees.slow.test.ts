@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { RaftError } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Cluster, range, until } from './support/cluster.js';
+import { range } from '../../../tooling/vitest/lists.ts';
+import { Cluster, until } from './support/cluster.js';
 
 const errorOf = (call) => call.then(expect.unreachable, (error) => error);
 
@@ -26,7 +27,8 @@ async function disconnect(remote, { proxy }) {
 describe('exactly once', () => {
   it('a command in doubt can be resolved until the client has sent 1,000 more, and is never applied again', async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, { proxy, journal }] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const { proxy, journal } = cluster.leader;
     proxy.drops = 'responses';
     const stop = new AbortController();
     const doubtful = errorOf(remote.apply('once', { signal: stop.signal }));
@@ -55,7 +57,8 @@ describe('exactly once', () => {
     ],
   ])('an applied command without a response is indeterminate when %s', async (_, code, end) => {
     await using cluster = await Cluster.start(1);
-    const [remote, member] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const member = cluster.leader;
     member.proxy.drops = 'responses';
     const doubtful = errorOf(remote.apply('once'));
     await until(() => expect(member.journal.commands).toEqual(['once']));
@@ -66,7 +69,8 @@ describe('exactly once', () => {
 
   it('an applied command whose result cannot be sent is indeterminate, and a read is not', async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, { node }] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const { node } = cluster.leader;
     vi.spyOn(node, 'apply').mockResolvedValue({ value: new Map(), index: 9, term: 1 });
     const code = 'RAFT_INVALID_COMMAND';
     expect(await errorOf(remote.apply(1))).toMatchObject({ code, indeterminate: true });
@@ -75,7 +79,8 @@ describe('exactly once', () => {
 
   it('a command that fails with any other error is not applied later', async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, member] = [await cluster.connect({ maxPendingCalls: 2 }), cluster.leader];
+    const remote = await cluster.connect({ maxPendingCalls: 2 });
+    const member = cluster.leader;
     const reconnect = await disconnect(remote, member);
     const stop = new AbortController();
     const errors = [{ timeoutMs: 20 }, { signal: stop.signal }, {}].map((options) =>
@@ -104,7 +109,8 @@ describe('a read', () => {
 
   it('waits, at every consistency, for the index of each result, rejection and event that came before it', async () => {
     await using cluster = await Cluster.start(1, {}, { enableLeasedReads: true });
-    const [remote, { node }] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const { node } = cluster.leader;
     const watch = remote.watch('all', { from: 1 });
     const observations = {
       async event() {
@@ -137,7 +143,8 @@ describe('a watch', () => {
   it('waits while no node is reachable, and then continues without a gap or a repeat', async () => {
     await using cluster = await Cluster.start(1);
     const timeouts = { readTimeoutMs: 1, applyTimeoutMs: 1 };
-    const [remote, member] = [await cluster.connect(timeouts), cluster.leader];
+    const remote = await cluster.connect(timeouts);
+    const member = cluster.leader;
     const { index: from } = await member.node.apply('before');
     const watch = remote.watch('all', { from });
     await watch.next();
@@ -151,7 +158,8 @@ describe('a watch', () => {
 
   it('yields what it has received, and then throws RAFT_COMPACTED, if it cannot resume', async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, { journal, proxy }] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const { journal, proxy } = cluster.leader;
     const watch = remote.watch('all');
     await Promise.all([watch.next(), remote.applyMany([1, 2])]);
     await until(() => expect(journal.taken).toBe(2));
@@ -167,7 +175,8 @@ describe('a watch', () => {
 
   it('gets progress reports every 250 ms among fewer than 100 watches, and at least every 5 s', async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, { node }] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const { node } = cluster.leader;
     const opened = vi.spyOn(node, 'watch');
     const options = [...range(2_001).map(() => ({})), { progressIntervalMs: 700 }, { progressIntervalMs: 60_000 }];
     for (const one of options) void errorOf(remote.watch('nothing', { from: 1, ...one }).next());
@@ -178,7 +187,8 @@ describe('a watch', () => {
 
   it('starts after the last index that the client has seen, if the connection is down', async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, member] = [await cluster.connect(), cluster.leader];
+    const remote = await cluster.connect();
+    const member = cluster.leader;
     await remote.apply('seen');
     const reconnect = await disconnect(remote, member);
     await member.node.apply('unseen');
@@ -189,7 +199,8 @@ describe('a watch', () => {
 
   it("sees another client's write if it starts after the index of a read", async () => {
     await using cluster = await Cluster.start(1);
-    const [remote, other] = [await cluster.connect(), await cluster.connect()];
+    const remote = await cluster.connect();
+    const other = await cluster.connect();
     await other.apply('read');
     const { index } = await remote.read('last');
     await other.apply('watched');
@@ -199,7 +210,8 @@ describe('a watch', () => {
 
 it('renews an expired session, unless the command may have been applied in it', async () => {
   await using cluster = await Cluster.start(1, {}, { sessionTtlMs: 1_000 });
-  const [remote, { node, proxy, journal }] = [await cluster.connect({ pingTimeoutMs: 60_000 }), cluster.leader];
+  const remote = await cluster.connect({ pingTimeoutMs: 60_000 });
+  const { node, proxy, journal } = cluster.leader;
   const expiry = () =>
     until(async () => {
       await node.barrier();

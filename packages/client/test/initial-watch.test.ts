@@ -1,6 +1,7 @@
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
-import { Cluster, range, until } from './support/cluster.ts';
+import { range } from '../../../tooling/vitest/lists.ts';
+import { Cluster, until } from './support/cluster.ts';
 
 describe.each(['a member', 'a remote client'])('a watch with initial on %s', (where) => {
   async function start() {
@@ -34,7 +35,8 @@ describe.each(['a member', 'a remote client'])('a watch with initial on %s', (wh
     await using map = await start();
     const { node, writer } = map;
     await writer.setMany(range(1_001).map((value) => ({ key: `config/${value}`, value })));
-    const [read, watch] = [node.read.bind(node), vi.spyOn(node, 'watch')];
+    const read = node.read.bind(node);
+    const watch = vi.spyOn(node, 'watch');
     vi.spyOn(node, 'read').mockImplementation((query, options) =>
       query.after === undefined ? read(query, options) : Promise.reject(new Error(`${watch.mock.calls.length} open`)),
     );

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Cluster, range, until } from './support/cluster.js';
+import { range } from '../../../tooling/vitest/lists.ts';
+import { Cluster, until } from './support/cluster.js';
 
 const padding = 'x'.repeat(20_000);
 const numbersIn = ({ journal }) => journal.commands.map(({ n }) => n);
@@ -42,7 +43,8 @@ describe('through a follower', () => {
 
 it('a command that was rejected unnoticed is not applied after a later one', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, member] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const member = cluster.leader;
   await remote.apply({ n: 0 });
   const apply = member.node.apply.bind(member.node);
   member.node.apply = (command, options) => {
@@ -62,7 +64,8 @@ it('an urgent command overtakes those that wait in the client, also when its que
   await using cluster = await Cluster.start(1);
   const remote = await cluster.connect({ maxPendingCalls: 3_000 });
   const waiting = remote.applyMany(range(3_000));
-  const [urgent, large] = [remote.apply('renew', { urgent: true }), remote.apply(padding, { urgent: true })];
+  const urgent = remote.apply('renew', { urgent: true });
+  const large = remote.apply(padding, { urgent: true });
   await expect(large).rejects.toMatchObject({ code: 'RAFT_OVERLOADED' });
   expect((await urgent).value).toBe(1);
   await waiting;
@@ -74,7 +77,8 @@ it.each([
   ['a session that the cluster has not seen', 0, 128],
 ])('each command in doubt can be resolved, in any order and by another client, in %s', async (_, before, expected) => {
   await using cluster = await Cluster.start(1);
-  const [remote, member] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const member = cluster.leader;
   for (const _ of range(before)) await remote.apply('first');
   member.proxy.drops = 'everything';
   const errors = await Promise.all(
@@ -94,7 +98,8 @@ it.each([
 
 it('a connection that answers replaces a silent one to the same node, long before pingTimeoutMs', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { proxy }] = [await cluster.connect({ pingTimeoutMs: 600_000 }), cluster.leader];
+  const remote = await cluster.connect({ pingTimeoutMs: 600_000 });
+  const { proxy } = cluster.leader;
   for (const expected of [1, 2]) {
     proxy.forgotten = new Set(proxy.clients);
     expect((await remote.apply('x')).value).toBe(expected);

@@ -5,9 +5,10 @@ import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { range } from '../../../tooling/vitest/lists.ts';
 import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { settingsOf } from '../src/options.js';
-import { range, until } from './support/cluster.js';
+import { until } from './support/cluster.js';
 import { connectTo, ScriptedNode } from './support/scripted-node.js';
 
 const outcomeOf = (call) => call.catch((error) => error);
@@ -160,8 +161,9 @@ describe('a command', () => {
       await expect(call(), String(call)).rejects.toMatchObject({ code: `RAFT_${code}` });
     }
     node.frames.length = 0;
-    for (const _ of range(6))
+    for (const _ of range(6)) {
       for (const call of [remote.apply('é'.repeat(200)), remote.read('é'.repeat(200))]) void outcomeOf(call);
+    }
     await Promise.all([sent('apply', 6), sent('read', 6)]);
     expect(Math.max(...node.frames.map((frame) => Buffer.byteLength(JSON.stringify(frame))))).toBeLessThanOrEqual(
       1_000,
@@ -283,7 +285,8 @@ describe('a pending call', () => {
   it('is awaited by close, which ends the watches at once', async () => {
     const { node, remote, sent } = await start();
     const [first, second, watch] = [remote.read(0), remote.read(0), remote.watch(0).next()].map(outcomeOf);
-    const [reads, unstarted] = [await sent('read', 2), remote.watch(0)];
+    const reads = await sent('read', 2);
+    const unstarted = remote.watch(0);
     const closed = remote.close({ timeoutMs: 600_000 });
     expect(await watch).toMatchObject({ code: 'RAFT_STOPPED' });
     expect(await outcomeOf(unstarted.next())).toMatchObject({ code: 'RAFT_STOPPED' });
@@ -359,14 +362,17 @@ describe('a watch', () => {
 });
 
 describe('the choice of a node', () => {
-  const [leader, follower, lonely] = [{ leader: 'a' }, { leader: 'b' }, { leader: null }];
+  const leader = { leader: 'a' };
+  const follower = { leader: 'b' };
+  const lonely = { leader: null };
 
   it.each([
     ['the leader to a follower', leader, follower],
     ['a follower to a node without a leader', follower, { ...lonely, term: 9 }],
     ['a follower of a later term to a deposed leader', { ...follower, term: 2 }, leader],
   ])('prefers %s, and finds it by its advertised URL', async (_, better, worse) => {
-    const [good, bad] = [await ScriptedNode.start(better), await ScriptedNode.start(worse)];
+    const good = await ScriptedNode.start(better);
+    const bad = await ScriptedNode.start(worse);
     for (const nodes of [
       [good, bad],
       [bad, good],
@@ -413,7 +419,8 @@ describe('the choice of a node', () => {
   });
 
   it('waits for its node to return, although another endpoint has always rejected it', async () => {
-    const [node, wrong] = [await ScriptedNode.start(), await ScriptedNode.start()];
+    const node = await ScriptedNode.start();
+    const wrong = await ScriptedNode.start();
     const closingWith = (code) => (ws) => ws.send(JSON.stringify([['closing', new RaftError(code, 'no').toJSON()]]));
     wrong.server.prependListener('connection', closingWith('RAFT_UNAUTHENTICATED'));
     const remote = await connectTo([node, wrong]);
@@ -428,7 +435,8 @@ describe('the choice of a node', () => {
   });
 
   it('ends when connect is aborted', async () => {
-    const [node, stop] = [await ScriptedNode.start(), new AbortController()];
+    const node = await ScriptedNode.start();
+    const stop = new AbortController();
     const connecting = connectTo([node], { signal: stop.signal });
     stop.abort('enough');
     await expect(connecting).rejects.toBe('enough');
@@ -509,7 +517,8 @@ describe('the options', () => {
   ])('%s may be %j, but not %j', (name, accepted, rejected) => {
     for (const value of accepted) settingsOf({ endpoints: 'a', [name]: value });
     const invalid = expect.objectContaining({ code: 'RAFT_INVALID_CONFIG', fatal: false });
-    for (const value of rejected)
+    for (const value of rejected) {
       expect(() => settingsOf({ endpoints: 'a', [name]: value }), String(value)).toThrow(invalid);
+    }
   });
 });

@@ -14,8 +14,9 @@ import { ScriptedNode } from './support/scripted-node.js';
 async function gatewayTo(node: ScriptedNode, kinds: string[]) {
   const server = createServer().on('upgrade', (message, socket, head) => {
     socket.on('error', () => {});
-    if (kinds.length === 0)
+    if (kinds.length === 0) {
       return node.server.handleUpgrade(message, socket, head, (ws) => node.server.emit('connection', ws));
+    }
     const response = new ServerResponse(message).on('finish', () => socket.end());
     response.assignSocket(socket);
     foreignAnswers[kinds.shift()](response, message);
@@ -27,7 +28,8 @@ async function gatewayTo(node: ScriptedNode, kinds: string[]) {
 
 describe("a gateway's response to the handshake", () => {
   it.each(Object.keys(foreignAnswers))('fails no call of a client that has been connected: %s', async (kind) => {
-    const [node, kinds] = [await ScriptedNode.start(), []];
+    const node = await ScriptedNode.start();
+    const kinds = [];
     const remote = await connect({ endpoints: await gatewayTo(node, kinds), readTimeoutMs: 60_000 });
     onTestFinished(() => remote.close({ timeoutMs: 0 }));
     const failed = vi.fn();

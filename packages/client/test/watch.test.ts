@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
-import { Cluster, range, until } from './support/cluster.js';
+import { range } from '../../../tooling/vitest/lists.ts';
+import { Cluster, until } from './support/cluster.js';
 
 it('starts at the call, and costs the node nothing until it is iterated', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { node, journal }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { node, journal } = cluster.leader;
   const before = await node.apply('before');
   const watch = remote.watch('all');
   const { index } = await remote.apply('after');
@@ -14,9 +16,11 @@ it('starts at the call, and costs the node nothing until it is iterated', async 
 
 it('sees a command that was applied on a connection that broke before the watch had started', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { proxy, journal }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { proxy, journal } = cluster.leader;
   proxy.drops = 'responses';
-  const [watch] = [remote.watch('all'), remote.apply('after')];
+  const watch = remote.watch('all');
+  void remote.apply('after');
   await until(() => expect(journal.commands).toEqual(['after']));
   proxy.cut();
   expect((await watch.next()).value.events).toEqual(['after']);
@@ -24,7 +28,8 @@ it('sees a command that was applied on a connection that broke before the watch 
 
 it('a slow consumer holds up nothing but itself', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { journal }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { journal } = cluster.leader;
   const slow = remote.watch<number>('all');
   const first = slow.next();
   await remote.applyMany(range(200));
@@ -38,7 +43,8 @@ it('a slow consumer holds up nothing but itself', async () => {
 
 it('ends on return, on abort and on errors, while a next is pending', async () => {
   await using cluster = await Cluster.start(1, { maxClientWatches: 2_000 });
-  const [remote, { journal }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { journal } = cluster.leader;
   const stop = new AbortController();
   const watches = range(2_000).map(() => remote.watch('nothing', { signal: stop.signal }));
   const ends = Promise.allSettled(watches.map((watch) => watch.next()));
@@ -57,7 +63,8 @@ it('ends on return, on abort and on errors, while a next is pending', async () =
 
 it('reports progress, and resumes from it', async () => {
   await using cluster = await Cluster.start(1);
-  const [remote, { journal, proxy }] = [await cluster.connect(), cluster.leader];
+  const remote = await cluster.connect();
+  const { journal, proxy } = cluster.leader;
   const watch = remote.watch('nothing', { progressIntervalMs: 10 });
   const { index } = await remote.apply('other');
   expect((await watch.next()).value).toEqual({ events: [], index });

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:tls';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { chainViews } from '../../../tooling/vitest/hidden-chains.ts';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { answerAt, pemsIn, securedMember } from './support/secured-member.js';
 
 vi.setConfig({ testTimeout: 120_000 });
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 50 });
 
 const pki = new OpensslFiles();
 afterAll(() => pki.remove());
@@ -95,7 +95,8 @@ describe('a root that an expired one has cross-signed', () => {
 });
 
 it('clients that follow the steps of a change of authority are served throughout', async () => {
-  const [before, after] = [pki.text('root.crt'), root('next')];
+  const before = pki.text('root.crt');
+  const after = root('next');
   const { node, ports, replace } = await securedMember(ofNode('root'));
   const answers = async (tls: object) => [await asAdmin(ports, tls), await putAtEtcd(ports, tls)];
   const step = (pems: object) => {
@@ -117,9 +118,11 @@ it('clients that follow the steps of a change of authority are served throughout
 });
 
 it('a rejected renewal holds up only a CA file that drops the authority of the certificate in use', async () => {
-  const [own, other] = [pki.text('root.crt'), root('other')];
+  const own = pki.text('root.crt');
+  const other = root('other');
   const { node, ports, replace } = await securedMember({ ...ofNode('root'), ca: own + other });
-  const [ofOwn, ofOther] = [ofAdmin({}), ofAdmin({ issuer: 'other' })];
+  const ofOwn = ofAdmin({});
+  const ofOther = ofAdmin({ issuer: 'other' });
   const answers = async () => [await asAdmin(ports, ofOwn), await asAdmin(ports, ofOther)];
   const forClients = pemsIn(pki.issue('node', { names: 'DNS:a', usage: 'clientAuth', issuer: 'other' }));
   replace({ ...forClients, ca: other });
@@ -151,8 +154,9 @@ it('the log names the cause of a rejected client certificate, on both ports', as
   for (const [cause, request] of Object.entries(kinds)) {
     const tls = ofAdmin(request);
     await Promise.all([asAdmin(ports, tls), putAtEtcd(ports, tls)]);
-    for (const port of ['admin API', 'etcd API'])
+    for (const port of ['admin API', 'etcd API']) {
       await eventually(() => expect(said()).toContainEqual(lineOf(port, cause)));
+    }
   }
   await putAtEtcd(ports, { ca: pki.text('root.crt') });
   await eventually(() => expect(said()).toContainEqual(lineOf('etcd API', 'none was sent')));

@@ -30,7 +30,8 @@ function runsIn(path: string) {
 it('security.enable_encryption hides what is stored from whoever has no key, and keys can be changed', async () => {
   const path = temporaryDirectory();
   const run = runsIn(path);
-  const [first, second] = ['ab'.repeat(32), Buffer.alloc(32, 7).toString('base64')];
+  const first = 'ab'.repeat(32);
+  const second = Buffer.alloc(32, 7).toString('base64');
   expect(await run({ encryption_key: first }, 'plaintext')).toBe(9);
   for (const file of readdirSync(path)) expect(readFileSync(join(path, file), 'latin1')).not.toContain('plaintext');
   expect(await outcomeOf(run({ encryption_key: second }, 1))).toBe('RAFT_INVALID_CONFIG');

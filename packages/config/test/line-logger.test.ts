@@ -22,7 +22,8 @@ it('escaping keeps the values of a JSON line', async () => {
 });
 
 it('a line is written even if the logging library cannot be loaded, and the next line tries again', () => {
-  const [plain, passed] = [[], []];
+  const plain = [];
+  const passed = [];
   let canLoad = false;
   const library = once(() => {
     if (!canLoad) throw new Error('EMFILE');

@@ -90,18 +90,17 @@ it.each([
   async (_, options) => {
     const directory = newDirectory();
     const backups = () => readdirSync(directory).filter((name) => name.endsWith('.backup'));
-    const eventually = (read) => expect.poll(read, { timeout: 15_000 });
     const lost = await backingUp(directory, options);
-    await eventually(backups).toHaveLength(1);
+    await expect.poll(backups).toHaveLength(1);
     await lost.stop();
     const [precious] = backups();
     const unreadable = 'c@a@1000000000000.backup';
     writeFileSync(join(directory, unreadable), 'RAFTBAK9');
 
     const empty = await backingUp(directory, { ...options, interval: '1s', retain: 1 });
-    await eventually(backups).toHaveLength(3);
+    await expect.poll(backups).toHaveLength(3);
     const own = backups().at(-1);
-    await eventually(backups).not.toContain(own);
+    await expect.poll(backups).not.toContain(own);
     expect(backups().slice(0, 2)).toEqual([unreadable, precious]);
     const check = (await empty.healthCheck()).checks.find(({ name }) => name === 'backup');
     expect(check).toMatchObject({ level: 'degraded', message: expect.stringContaining(precious) });

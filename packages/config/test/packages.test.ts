@@ -58,8 +58,9 @@ it('the README names, and the CLI depends on, the packages that the defaults nee
   const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
   const named = readme.slice(0, readme.indexOf('## Quick start')).match(/@[\w-]+\/[\w-]+/g);
   const { dependencies } = JSON.parse(await readFile(join(packageDirectory, '../cli/package.json'), 'utf8'));
-  for (const names of [named, Object.keys(dependencies)])
+  for (const names of [named, Object.keys(dependencies)]) {
     expect(names).toEqual(expect.arrayContaining(missing.split(' ')));
+  }
 });
 
 it('a tool that opens the storage gets the same report', async () => {

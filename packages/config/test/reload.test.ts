@@ -112,8 +112,9 @@ describe('a reload', () => {
     const before = derived(node.config);
     const changes = await node.updateConfig({ electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 });
     const after = derived(node.config);
-    for (const name of Object.keys(before) as (keyof typeof before)[])
+    for (const name of Object.keys(before) as (keyof typeof before)[]) {
       expect(changes[name]).toEqual({ from: before[name], to: after[name] });
+    }
   });
 
   it('is fully applied when config.reloaded is emitted', async () => {

@@ -9,7 +9,8 @@ const root = mkdtempSync(join(tmpdir(), 'raft-removed-'));
 beforeEach(needs('the removal of open files'));
 afterAll(() => rmSync(root, { recursive: true }));
 const newDirectory = () => mkdtempSync(join(root, 'data-'));
-const [key, value] = [Buffer.from('key'), Buffer.from('value')];
+const key = Buffer.from('key');
+const value = Buffer.from('value');
 const removed = { code: 'RAFT_STORAGE_FAILED', details: { removed: true } };
 
 const mishaps = {

@@ -2,12 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { KvClient } from '@raft/kv';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { fileWith } from './support/files.js';
 import { type Pems, pemsIn, type Settings, securedMember, servedAt } from './support/secured-member.js';
 
 vi.setConfig({ testTimeout: 120_000 });
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 50 });
 
 const pki = new OpensslFiles();
 afterAll(() => pki.remove());

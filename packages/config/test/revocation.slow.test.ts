@@ -70,10 +70,8 @@ async function acceptsOperator(url: string): Promise<boolean> {
 }
 
 it('each port has its own list, or else that of security', async () => {
-  const [empty, revoking] = [
-    { crl_file: await listFile() },
-    { crl_file: await listFile((await operatorCertificate()).cert) },
-  ];
+  const empty = { crl_file: await listFile() };
+  const revoking = { crl_file: await listFile((await operatorCertificate()).cert) };
   const accepted = async (lists: object) => Promise.all((await start(lists)).map(acceptsOperator));
   expect(await accepted({ security: revoking, admin: empty })).toEqual([true, false]);
   expect(await accepted({ security: revoking, etcd: empty })).toEqual([false, true]);

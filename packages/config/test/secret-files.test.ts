@@ -2,6 +2,7 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Config, createNode, createStorage, describeConfig, loadConfig } from '@raft/config';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { Sum } from '../../../tooling/vitest/sum.ts';
 import { valueAt } from '../src/path.js';
@@ -95,7 +96,6 @@ describe('a running node', () => {
     renameSync(`${file}.new`, file);
   }
 
-  const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
   const [first, second, third] = ['a', 'b', 'c'].map((letter) => letter.repeat(40));
 
   async function running({ isWatched = true, tokens = [], ...more }) {
@@ -184,7 +184,8 @@ describe('a running node', () => {
   });
 
   it('follows a token while the configuration file has an error, and while another file never rests', async () => {
-    const [token_file, restless] = [fileWith(first), fileWith(third)];
+    const token_file = fileWith(first);
+    const restless = fileWith(third);
     const tokens = [token_file, restless].map((token_file) => ({ role: 'read', token_file }));
     const { file, accepts } = await running({ tokens });
     replace(file, 'node_id: [');

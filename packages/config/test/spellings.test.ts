@@ -28,7 +28,8 @@ const duration = (path: string) =>
     path,
     fc.integer({ min: 61, max: 3_000 }).map((seconds) => seconds * 1_000),
     (ms) => {
-      const [s, m] = [ms / 1_000, Math.floor(ms / 60_000)];
+      const s = ms / 1_000;
+      const m = Math.floor(ms / 60_000);
       return one(
         `${ms}`,
         `${ms}ms`,

@@ -11,7 +11,8 @@ import { besideOthers as env } from './support/environment.js';
 import { temporaryDirectory } from './support/files.js';
 
 const embedded = ['sqlite', 'level', 'rocksdb', 'lmdb'] as const;
-const [key, value] = [Buffer.from('key'), Buffer.from('value')];
+const key = Buffer.from('key');
+const value = Buffer.from('value');
 
 const configOf = (storage: StorageConfig): Config => ({
   node_id: 'a',

@@ -15,7 +15,8 @@ afterAll(() => pki.remove());
 const issued = () => pemsIn(pki.issue('node', { names: 'DNS:a,IP:127.0.0.1' }));
 const pems = issued();
 
-const [strong, weak] = ['ECDHE-ECDSA-AES256-GCM-SHA384', 'ECDHE-ECDSA-AES128-SHA'];
+const strong = 'ECDHE-ECDSA-AES256-GCM-SHA384';
+const weak = 'ECDHE-ECDSA-AES128-SHA';
 const only13 = { min_tls_version: 'TLSv1.3' };
 const onlyStrong = { cipher_suites: [strong] };
 

@@ -33,7 +33,8 @@ describe.each([
     await using cluster = await KvCluster.start();
     const [cut, other] = cluster.followers;
     const held = await acquire(cluster.kv(other));
-    const [log, waiters] = [[], []];
+    const log = [];
+    const waiters = [];
     for (const [name, id] of Object.entries({ cut, first: other, second: cluster.leader })) {
       waiters.push(holdOnce(log, name, cluster.kv(id), { ttlMs: 1_000 }));
       await after(20);
@@ -79,7 +80,8 @@ describe('a counter', () => {
 describe('a queue', () => {
   it('delivers the oldest job again when its worker dies, and no job after its acknowledgement', async () => {
     await using cluster = await KvCluster.start();
-    const [dying, other] = [cluster.leader, cluster.followers[0]];
+    const dying = cluster.leader;
+    const other = cluster.followers[0];
     const [first, second] = [dying, other].map((id) => queue(cluster.kv(id), 'mail', { ackWithinMs: 300 }));
     for (const value of [1, 2, 3]) await first.push(value);
     await first.take();
@@ -159,7 +161,9 @@ describe('cron', () => {
 
   it('runs each tick only once, even if a slow instance tries to claim the tick after another has finished running it', async () => {
     await using cluster = await KvCluster.start(['a']);
-    const [kv, slow, ticks] = [cluster.kv(), cluster.kv(), []];
+    const kv = cluster.kv();
+    const slow = cluster.kv();
+    const ticks = [];
     slow.grant = (options) => after(300).then(() => kv.grant(options));
     const jobs = [kv, slow].map((one) => cron(one, 'job', everySecond, ({ tick }) => ticks.push(+tick)));
     await until(() => ticks.length >= 4);

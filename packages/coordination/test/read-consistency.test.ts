@@ -7,7 +7,8 @@ import { everyMinute } from './support/helpers.ts';
 
 it('a member that is behind gives a stale answer only to a caller that allows it', async () => {
   await using cluster = await KvCluster.start();
-  const [current, [behind]] = [cluster.kv(cluster.leader), cluster.followers];
+  const current = cluster.kv(cluster.leader);
+  const [behind] = cluster.followers;
   const kv = cluster.kv(behind);
   const job = cron(kv, 'it', '@yearly', () => {});
   await job.stop();
@@ -37,9 +38,11 @@ it('a member that is behind gives a stale answer only to a caller that allows it
 /** A remote client may move to a node that is behind. A local read is then stale unless it names a minimum revision. */
 it('locks, queues and cron pass minIndex with every local read, so they never read an older state', async () => {
   await using cluster = await alone();
-  const [kv, node] = [cluster.kv(), cluster.nodes.get('a')];
+  const kv = cluster.kv();
+  const node = cluster.nodes.get('a');
   const read = vi.spyOn(node, 'read');
-  const [held, leaders] = [await elect(kv, 'it'), watchLeader(kv, 'it')];
+  const held = await elect(kv, 'it');
+  const leaders = watchLeader(kv, 'it');
   await take(leaders, 1);
   await using _ = cron(kv, 'it', everyMinute, () => {});
   const waiting = [elect(kv, 'it'), queue(kv, 'it').take(), take(leaders, 1)];

@@ -18,10 +18,12 @@ import { outcomeOf, ttlsOf } from './support/helpers.ts';
 it('a call whose signal has aborted changes nothing', async () => {
   await using cluster = await alone();
   const kv = cluster.kv();
-  const [count, jobs] = [counter(kv, 'it'), queue(kv, 'it')];
+  const count = counter(kv, 'it');
+  const jobs = queue(kv, 'it');
   await Promise.all([count.add(), jobs.push(1), jobs.push(2)]);
   const job = await jobs.take();
-  const [before, options] = [await kv.revision(), { signal: AbortSignal.abort('enough') }];
+  const before = await kv.revision();
+  const options = { signal: AbortSignal.abort('enough') };
   const calls = [
     ...[lock, tryLock, elect].map((acquire) => acquire(kv, 'it', options)),
     semaphore(kv, 'it', { permits: 1, ...options }),
@@ -62,7 +64,9 @@ it.each([
 
 it('when rateLimit needs a second transaction, that one gets only the rest of timeoutMs', async () => {
   await using cluster = await alone();
-  const [kv, slow, timeouts] = [cluster.kv(), cluster.followingKv(), []];
+  const kv = cluster.kv();
+  const slow = cluster.followingKv();
+  const timeouts = [];
   await rateLimit(kv, 'it', { limit: 5, windowMs: 9_000 });
   slow.commands.version = async () => 2;
   slow.txn = (txn, options) => after(timeouts.push(options.timeoutMs) && 100).then(() => kv.txn(txn, options));

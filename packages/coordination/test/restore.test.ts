@@ -7,7 +7,8 @@ describe('after a restore', () => {
   it('tokens and job ids keep growing, also when the same backup is restored twice', async () => {
     await using cluster = await KvCluster.start(['a']);
     const backup = await cluster.backup();
-    const [tokens, ids] = [[], []];
+    const tokens = [];
+    const ids = [];
     for (let round = 0; round < 3; round++, await cluster.restore(backup)) {
       for (let i = 0; i < 5; i++, await after(50)) {
         await using held = await lock(cluster.kv(), 'job');
@@ -63,7 +64,8 @@ describe('after a restore', () => {
     { tags: ['variant'] },
     async (missed) => {
       await using cluster = await KvCluster.start(['a']);
-      const [tokens, errors] = [[], []];
+      const tokens = [];
+      const errors = [];
       const onError = (error) => errors.push(error.message);
       const start = () =>
         cron(cluster.kv(), 'job', '*/10 * * * * *', ({ token }) => tokens.push(token), { missed, onError });

@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../tooling/vitest/lists.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { elect, leaderOf } from '../src/index.ts';
-import { alone, drain, times } from './support/queues.ts';
+import { alone, drain } from './support/queues.ts';
 
 /** Starts a write with one object for each number, without waiting, and then changes the object once more. */
 function withOneObject(numbers, write) {
@@ -89,7 +90,8 @@ it('the later writes of pushMany store bytes and subclasses of Array as push doe
     }
   }
   await using one = await alone();
-  const [large, bytes] = ['x'.repeat(300_000), Buffer.from('ab')];
+  const large = 'x'.repeat(300_000);
+  const bytes = Buffer.from('ab');
   const pushed = one.jobs.pushMany([large, large, new Path(), Joined.of('a', 'b'), bytes]);
   bytes.fill(0);
   await pushed;
@@ -102,7 +104,8 @@ it.each([
   [Object.create({ signal: AbortSignal.abort(Object.assign(new Error(), { code: 'aborted' })) }), 'aborted'],
 ])('a copy of the options keeps those that are inherited: %#', async (options, code) => {
   await using cluster = await KvCluster.start(['a']);
-  const [kv, step] = [cluster.kv(), { type: 'set', key: 'k', value: 1 }];
+  const kv = cluster.kv();
+  const step = { type: 'set', key: 'k', value: 1 };
   await expect(cluster.nodes.get('a').session().apply(step, options)).rejects.toMatchObject({ code });
   await kv.txn({ then: [{ ...step, key: 'other' }] });
   await expect(kv.txn({ then: [step] }, options)).rejects.toMatchObject({ code });

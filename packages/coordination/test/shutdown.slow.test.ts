@@ -193,7 +193,8 @@ describe('a graceful stop', () => {
 
   it('with releaseAfterMs requeues a job from take(), but lets a jobs() loop finish its current job', async () => {
     await using cluster = await deploy();
-    const [old, next] = [queue(cluster.old, 'q'), queue(cluster.next, 'q')];
+    const old = queue(cluster.old, 'q');
+    const next = queue(cluster.next, 'q');
     for (const value of ['taken', 'in the loop', 'waiting']) await old.push(value);
     await old.take();
     const log = [];

@@ -21,12 +21,10 @@ describe('a call that waits', () => {
     'for a lock and gets the error %s with the flags %j either retries after a pause or fails (retries: %s)',
     async (code, options, triesAgain) => {
       await using cluster = await alone();
-      const [kv, error, { signal }, start] = [
-        cluster.kv(),
-        failure(`RAFT_${code}`, options),
-        new AbortController(),
-        clock.now(),
-      ];
+      const kv = cluster.kv();
+      const error = failure(`RAFT_${code}`, options);
+      const { signal } = new AbortController();
+      const start = clock.now();
       vi.spyOn(kv.commands, 'leasedTxn').mockRejectedValueOnce(error);
       const held = await outcomeOf(lock(kv, 'it', { signal, timeoutMs: 1_000 }));
       expect(held !== error).toEqual(triesAgain);
@@ -41,7 +39,9 @@ describe('a call that waits', () => {
 
   it('for a lock rejects if its watch fails with RAFT_FORBIDDEN, or with an error that is not a RaftError', async () => {
     await using cluster = await alone();
-    const [kv, forbidden, foreign] = [cluster.kv(), failure('RAFT_FORBIDDEN'), { code: 'RAFT_TIMEOUT' }];
+    const kv = cluster.kv();
+    const forbidden = failure('RAFT_FORBIDDEN');
+    const foreign = { code: 'RAFT_TIMEOUT' };
     await using _ = await lock(kv, 'it');
     for (const error of [forbidden, foreign]) {
       const failing = { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(error) }) };
@@ -52,13 +52,16 @@ describe('a call that waits', () => {
 
   it('sends no reads until a relevant key changes', async () => {
     await using cluster = await alone();
-    const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'it')];
+    const kv = cluster.kv();
+    const jobs = queue(cluster.kv(), 'it');
     await jobs.push(1);
-    const [held, job] = [await lock(kv, 'it'), await jobs.take()];
+    const held = await lock(kv, 'it');
+    const job = await jobs.take();
     const stop = new AbortController();
     const waiting = [lock(kv, 'it', { signal: stop.signal }), jobs.take({ signal: stop.signal })].map(outcomeOf);
     await after(50);
-    const [read, later] = [vi.spyOn(cluster.nodes.get('a'), 'read'), await tryLock(kv, 'it')];
+    const read = vi.spyOn(cluster.nodes.get('a'), 'read');
+    const later = await tryLock(kv, 'it');
     await job.extend();
     await after(1_000);
     expect(read.mock.calls).toEqual([]);
@@ -81,7 +84,8 @@ describe('a call that waits', () => {
   it('releasing reports a persistent error, but no error for a stopped node', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
-    const [one, two] = [await lock(kv, 'one'), await lock(kv, 'two')];
+    const one = await lock(kv, 'one');
+    const two = await lock(kv, 'two');
     vi.spyOn(kv, 'revoke').mockRejectedValueOnce(failure('RAFT_FORBIDDEN'));
     await expect(one.release()).rejects.toMatchObject({ code: 'RAFT_FORBIDDEN' });
     await cluster.crash('a');

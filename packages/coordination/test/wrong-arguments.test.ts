@@ -33,15 +33,17 @@ it('every function rejects a wrong client, option or surplus argument, and write
   for (const [name, recipe] of Object.entries(functions)) {
     const first = leading[name] ?? ['x'];
     await expectRejected(kv, () => recipe(cluster.nodes.get('a'), ...first), 'must be a KvClient');
-    for (const rest of [[() => {}], [{}, () => {}]])
+    for (const rest of [[() => {}], [{}, () => {}]]) {
       await expectRejected(kv, () => recipe(kv, ...first, ...rest), name);
+    }
   }
 });
 
 it('every method rejects a wrong argument, and its object stays usable', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
-  const [jobs, count] = [queue(kv, 'q'), counter(kv, 'c')];
+  const jobs = queue(kv, 'q');
+  const count = counter(kv, 'c');
   await jobs.push(1);
   const job = await jobs.take();
   const methods = [
@@ -121,7 +123,8 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
 
 it('a harmless unknown option causes one warning, which names the call that received it', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [warnings, kv] = [collectWarnings(), cluster.kv()];
+  const warnings = collectWarnings();
+  const kv = cluster.kv();
   for (const _ of [1, 2]) {
     await queue(kv, 'q').push(1, { user: 'ann' });
     // As a listener, it gets the arguments of the event.
@@ -132,7 +135,8 @@ it('a harmless unknown option causes one warning, which names the call that rece
 
 it('an unknown option that is safe to ignore causes a warning, and the call runs without it', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [warnings, kv] = [collectWarnings(), cluster.kv()];
+  const warnings = collectWarnings();
+  const kv = cluster.kv();
   const jobs = queue(kv, 'q', { visibilityTimeout: 1 });
   await jobs.push(1, { removeOnComplete: true });
   expect(await jobs.take({ timeout: 1 })).toMatchObject({ value: 1 });
@@ -145,7 +149,8 @@ it('an unknown option that is safe to ignore causes a warning, and the call runs
 
 it('an unknown option whose name only starts or ends like a rejected one causes just a warning', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [warnings, kv] = [collectWarnings(), cluster.kv()];
+  const warnings = collectWarnings();
+  const kv = cluster.kv();
   await queue(kv, 'q').push(1, { account: 1, country: 1 });
   await counter(kv, 'c').reset({ topic: 1 });
   await rateLimit(kv, 'r', { limit: 1, windowMs: 1, keyboard: 1 });

@@ -16,7 +16,8 @@ describe('memoryStorage', () => {
   });
 
   it('returns an independent store from each call', async () => {
-    const [one, other] = [memoryStorage(), memoryStorage()];
+    const one = memoryStorage();
+    const other = memoryStorage();
     await Promise.all([one.open(), other.open()]);
     await one.set(text('a'), text('1'));
     expect(await other.get(text('a'))).toBeUndefined();

@@ -48,7 +48,8 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
     'a node is listed while a check of its machine is %s',
     async (Status) => {
       const options = { url: consul.url, serviceName: `raft-${randomUUID()}` };
-      const [a, b] = [await started(options), await started(options)];
+      const a = await started(options);
+      const b = await started(options);
       const agent = (path: string, body = {}) =>
         fetch(`${consul.url}/v1/agent/check/${path}`, { method: 'PUT', body: JSON.stringify(body) });
       onTestFinished(async () => void (await agent('deregister/disk')));
@@ -82,18 +83,17 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
     await lost.kill();
     await listed().toContainEqual({ ...self, isSuspected: true });
     const removal = discovery.describe!().removal!.replace('NODE', 'crashed').replace('MACHINE', 'lost');
-    for (const [, line] of removal.matchAll(/`consul (.*?)`/g))
+    for (const [, line] of removal.matchAll(/`consul (.*?)`/g)) {
       await runProgram('consul', line!.replace(' -', ` -http-addr=${consul.url} -`).split(' '));
+    }
     await listed().toEqual([]);
   }, 240_000);
 
   it('the next agent is used when one refuses connections or is silent', async () => {
     const serviceName = `raft-${randomUUID()}`;
     const url = [`http://127.0.0.1:${await freePorts(1)}`, await serving(() => {}), consul.url];
-    const [a, b] = [
-      await started({ url, serviceName, timeoutMs: 3_000 }),
-      await started({ url: consul.url, serviceName }),
-    ];
+    const a = await started({ url, serviceName, timeoutMs: 3_000 });
+    const b = await started({ url: consul.url, serviceName });
     await a.register(self);
     await expect.poll(() => b.getNodes(), { timeout: 30_000 }).toEqual([self]);
     await a.unregister();

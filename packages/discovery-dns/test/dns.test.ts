@@ -72,7 +72,8 @@ it('a target that cannot be looked up hides none of the others', async () => {
 it('a server that rejects EDNS and TXT queries is still usable', async () => {
   const server = await answering((bytes) => {
     const { id, questions = [], additionals = [] } = decode(bytes);
-    const [formatError, refused] = [1, 5];
+    const formatError = 1;
+    const refused = 5;
     if (additionals.length > 0) return [encode({ type: 'response', id: id!, flags: formatError })];
     const [{ type } = { type: 'SRV' }] = questions;
     const srv = { type: 'SRV', name, data: { target: 'node-1.raft.test', port: 7_001 } } as const;

@@ -30,7 +30,8 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
 
   it('a registration that failed succeeds when etcd is back', async () => {
     const place = setup();
-    const [a, b] = [place.create(), place.create()];
+    const a = place.create();
+    const b = place.create();
     await Promise.all([a.start(), b.start()]);
     const register = () => a.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
     await etcd.kill();
@@ -99,7 +100,8 @@ it.skipIf(missing)(
     await admin.role('member').grant({ permission: 'Readwrite', range: admin.range({ prefix: '/raft/default/' }) });
     await admin.auth.authEnable().finally(() => admin.close());
     const options = { endpoints: [etcd.url], username: 'member', password: 'secret', refreshIntervalMs: 600_000 };
-    const [node, observer] = [etcdDiscovery(options), etcdDiscovery(options)];
+    const node = etcdDiscovery(options);
+    const observer = etcdDiscovery(options);
     await Promise.all([node.start(), observer.start()]);
     await node.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
     const changes = observer.watch()[Symbol.asyncIterator]();

@@ -60,7 +60,8 @@ export async function* authConversation(url: string) {
     ...['äpp', 'nobody', 'certified'].map((name) => ['auth/authenticate', { name, password: 'wrong' }]),
   );
 
-  const [root, app] = [await logIn('root', 'secret'), await logIn('äpp', 'päss')];
+  const root = await logIn('root', 'secret');
+  const app = await logIn('äpp', 'päss');
   for (headers of [{}, { authorization: 'forged.1' }, app, root]) {
     yield* steps(
       ['auth/status'],

@@ -6,6 +6,7 @@ import { changeAccess, readAccess } from '@raft/kv/etcd';
 import { createAuthority, issueCertificate, issueClientCertificate } from '@raft/security';
 import { Etcd3 } from 'etcd3';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { Passwords } from '../src/auth/passwords.ts';
 import { routes } from '../src/http/routes.ts';
 import { bytes, startCluster } from './cluster.ts';
@@ -13,7 +14,6 @@ import { another } from './connections.ts';
 import { decoded, get, open, post } from './gateway.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 const audit = [];
 const logger = { debug() {}, warn() {}, error() {}, info: (fields) => fields.audit && audit.push(fields.audit) };
 const cluster = await startCluster(3, { logger });
@@ -42,11 +42,13 @@ await changeAccess(node, [
 const earlyWatch = open(url, 'watch', { create_request: prefix('theirs') });
 await earlyWatch.messages(1);
 await post(url, 'auth/enable');
-const [root, app] = [await logIn('root'), await logIn('app')];
+const root = await logIn('root');
+const app = await logIn('app');
 await post(url, 'lease/grant', { ID: 2, TTL: 600 }, root);
 
 describe('a credential that is confined to one prefix', () => {
-  const [denied, harmless] = ['is denied', 'learns nothing'];
+  const denied = 'is denied';
+  const harmless = 'learns nothing';
   const name = bytes('theirs');
   const ofLeases = {
     'lease/revoke': [denied, { ID: 1 }, { ID: 2 }],
@@ -219,10 +221,8 @@ it('a certificate limits its user, stands for one, or keeps its role', async () 
     issueClientCertificate({ authority, name: 'writer', role: 'write' }),
     issueClientCertificate({ authority, name: 'root', role: 'monitor' }),
   ]);
-  const [strict, lenient] = [
-    await another(members[0], { tls }),
-    await another(members[0], { tls, defaultRole: 'write' }),
-  ];
+  const strict = await another(members[0], { tls });
+  const lenient = await another(members[0], { tls, defaultRole: 'write' });
   const statusOf = (server, { cert, key: own }, path: string, body?: object, options = {}) =>
     new Promise((resolve) => {
       const agent = new Agent({ ca: authority.cert, cert, key: own });
@@ -240,13 +240,15 @@ it('a certificate limits its user, stands for one, or keeps its role', async () 
   expect(await statusOf(strict, writer, '/v3/auth/status', {}, root)).toBe(403);
   expect(await statusOf(strict, writer, '/v3/auth/user/get', {})).toBe(403);
   expect(await statusOf(strict, monitor, '/metrics')).toBe(200);
-  for (const path of routes.keys())
+  for (const path of routes.keys()) {
     expect(await statusOf(lenient, monitor, `/v3/${path}`, {}), path).toBe(path === 'maintenance/status' ? 200 : 403);
+  }
   // A certificate without a role is the user of its common name, once the port accepts it at all.
   expect(await puts(strict, tls, root)).toEqual([403, 403]);
   expect(await puts(lenient, tls)).toEqual([200, 403]);
-  for (const path of ['/version', '/health', '/livez', '/readyz', '/metrics'])
+  for (const path of ['/version', '/health', '/livez', '/readyz', '/metrics']) {
     expect(await Promise.all([user, tls, {}].map((own) => statusOf(strict, own, path)))).toEqual([200, 403, 'refused']);
+  }
 });
 
 it('addresses take turns at hashing, equal passwords share a hash, and one that nobody waits for is skipped', async () => {

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { connect } from 'node:http2';
 import protobuf from 'protobufjs';
 import { describe, expect, it, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
+import { times } from '../../../tooling/vitest/lists.ts';
 import { Messages } from '../src/protocol/messages.ts';
 import { bytes, rawWatch, startCluster } from './cluster.ts';
 
 const MiB = 1024 * 1024;
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));
-const eventually = (check) => vi.waitFor(check, { timeout: 30_000 });
 const messages = new Messages();
 
 /** A call whose response is not read. */
@@ -31,8 +31,9 @@ describe('a long response', () => {
     const { ID } = await client.leaseClient.leaseGrant({ TTL: 600, ID: '-5' });
     const values = [Buffer.of(), Buffer.from('"größe"'), Buffer.alloc(20_000, 0xfe), Buffer.alloc(1.4 * MiB, 0xfd)];
     for (const [i, value] of values.entries()) await client.kv.put({ key: bytes(`k\xff${i}`), value, lease: ID });
-    for (let i = 0; i < 6; i++)
+    for (let i = 0; i < 6; i++) {
       await kv.txn({ then: times(1_000, (j) => ({ type: 'set', key: `k${i}${j + 1_000}`, value: j })) });
+    }
     const all = { request_range: { key: bytes('k'), range_end: bytes('l') } };
     const { responses } = await client.kv.txn({ success: [{ request_txn: { success: [all] } }] });
     const { kvs, count } = responses[0].response_txn.responses[0].response_range;

@@ -1,17 +1,18 @@
 import { once } from 'node:events';
 import { EtcdLockFailedError } from 'etcd3';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { startCluster } from './cluster.ts';
 
 const cluster = await startCluster(3);
 const { members } = cluster;
 const [a, b, c] = members.map(({ client }) => client);
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000 });
 afterAll(cluster.stop);
 
 describe('etcd3', { timeout: 60_000 }, () => {
   it('keeps namespaces apart, and watches them', async () => {
-    const [writer, reader] = [a.namespace('ns/'), b.namespace('ns/')];
+    const writer = a.namespace('ns/');
+    const reader = b.namespace('ns/');
     const watcher = await reader.watch().prefix('').withPreviousKV().create();
     const seen = [];
     watcher.on('put', ({ key, value }, previous) => seen.push(`${key} ${value} ${previous?.value}`));
@@ -26,7 +27,8 @@ describe('etcd3', { timeout: 60_000 }, () => {
   });
 
   it('a lease that is not renewed takes its keys with it', async () => {
-    const [kept, dropped] = [a.lease(600), a.lease(2, { autoKeepAlive: false })];
+    const kept = a.lease(600);
+    const dropped = a.lease(2, { autoKeepAlive: false });
     await Promise.all([kept.put('lease/kept').value('1'), dropped.put('lease/dropped').value('1')]);
     expect((await kept.keepaliveOnce()).TTL).toBe('600');
     await eventually(async () => expect(await b.getAll().prefix('lease/').keys()).toEqual(['lease/kept']));

@@ -3,12 +3,12 @@ import { constants } from 'node:http2';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { memoryStorage } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { CallLimit, timeoutMsOf } from '../src/grpc/call-limit.ts';
 import { startCluster } from './cluster.ts';
 import { rawConnection, rawPost, sessionOf } from './connections.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
 
 /** A member whose log makes no progress until `resume`, and calls of the key `k` to it. */
 async function stalledMember() {

@@ -18,7 +18,8 @@ describe.skipIf(noEtcd)('beside a real etcd', () => {
     await using cluster = await startCluster(3);
     const urls = cluster.members.map(({ url }) => url);
     const ours = conversation(urls, seeds);
-    const [seen, hashes] = [new Set(), []];
+    const seen = new Set();
+    const hashes = [];
     for await (const step of conversation([etcd.url], seeds)) {
       expect((await ours.next()).value).toEqual(step);
       seen.add(step.answer.error ?? step.method);

@@ -1,7 +1,8 @@
-import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Program } from '../../../tooling/processes/program.mjs';
 import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
 import { locate } from '../../../tooling/services/install.mjs';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { startCluster } from './cluster.ts';
 import { loneMember } from './connections.ts';
 import { addUsers, loggedIn, post } from './gateway.ts';
@@ -9,7 +10,6 @@ import { addUsers, loggedIn, post } from './gateway.ts';
 const noEtcdctl = await whyNoService('etcdctl');
 const cluster = await startCluster(3);
 const { members } = cluster;
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000 });
 afterAll(cluster.stop);
 
 describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {

@@ -49,8 +49,9 @@ export async function* gatewayConversation(url: string, randomCalls: number) {
 async function* syntax(url: string, step) {
   const pages = ['/health', '/health?serializable=true', '/livez?verbose', '/readyz', '/readyz/linearizable_read'];
   await step('kv/range', { key: bytes('wait for a leader') });
-  for (const path of [...pages, '/v2/keys', '/v3/kv/range', '/v3alpha/kv/range'])
+  for (const path of [...pages, '/v2/keys', '/v3/kv/range', '/v3alpha/kv/range']) {
     yield { path, answer: comparable(await get(url, path)) };
+  }
   for (const request of [
     ['kv/put', { key: bytes('a'), value: bytes('1') }],
     ['/v3beta/kv/range', '{"key":"YQ","unknown":[{"}":"\\"{"}]}'],
@@ -71,8 +72,9 @@ async function* syntax(url: string, step) {
     ['auth/authenticate', { name: 'app', password: 'secret' }],
     ['unknown'],
     ['/version'],
-  ])
+  ]) {
     yield await step(...request);
+  }
   // The texts of these errors are those of the parser.
   for (const request of ['[]', 'null', '{"key":"!"}', '{"key":"YQ==","limit":1.5}', '{"key":"YQ==","keys_only":1}']) {
     const { answer } = await step('kv/range', request);

@@ -6,10 +6,9 @@ import { RaftError } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { etcdServer, isMap } from '../src/index.ts';
 import { bytes, rawWatch, startCluster } from './cluster.ts';
-
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 
 /** A field of protobuf that holds a message or bytes, of fewer than 128 bytes. */
 const field = (number: number, ...content: number[]) => [(number << 3) | 2, content.length, ...content];
@@ -77,8 +76,9 @@ it('each method needs its role, and a call that is denied writes nothing', async
     const digest = machine.digest();
     for (const [role, calls] of Object.entries(methods)) {
       const expected = allowed.includes(role) ? 'ok' : '7 etcdserver: permission denied';
-      for (const [method, message] of calls)
+      for (const [method, message] of calls) {
         expect(await call(method, message), `${defaultRole}: ${method}`).toBe(expected);
+      }
     }
     expect(machine.digest() === digest).toBe(defaultRole !== 'write');
   }
@@ -162,7 +162,8 @@ describe('a lease', () => {
     expect([least.TTL, (await kv.timeToLive(minute.ID)).ttlMs]).toEqual(['2', 60_000]);
     await sleep(5);
     expect(Number((await client.leaseClient.leaseTimeToLive(minute)).TTL)).toSatisfy((left) => left < 60 && left > 9);
-    const [stream, renewals] = [await client.leaseClient.leaseKeepAlive(), []];
+    const stream = await client.leaseClient.leaseKeepAlive();
+    const renewals = [];
     stream.on('data', ({ ID, TTL }) => renewals.push([ID, TTL]));
     const brief = await kv.grant({ ttlMs: 999 });
     const expected = [
@@ -199,7 +200,8 @@ describe('a lease', () => {
     const [{ client, kv }] = cluster.members;
     await eventually(async () => expect((await client.cluster.memberList({})).members[0].clientURLs).toHaveLength(1));
     const grant = async (ID = 0) => (await client.leaseClient.leaseGrant({ ID, TTL: 60 })).ID;
-    const [first, second] = [Number(await grant()), Number(await grant())];
+    const first = Number(await grant());
+    const second = Number(await grant());
     const chosen = await grant(second + 2 * (second - first));
     expect(await grant()).not.toBe(chosen);
     expect((await kv.timeToLive(chosen)).ttlMs).toBe(60_000);
@@ -337,7 +339,8 @@ describe('on one member', async () => {
     const call = await serve(node, { advertiseUrl: cluster.members[0].url });
     onTestFinished(() => void vi.useRealTimers());
     const leader = vi.spyOn(node, 'leader', 'get');
-    const [outcomes, status] = [[], (hasleader) => call('Maintenance/Status', [], { hasleader })];
+    const outcomes = [];
+    const status = (hasleader) => call('Maintenance/Status', [], { hasleader });
     for (const [id, seconds] of [
       [null, 2],
       ['n0', 1],

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import { ServerResponse } from 'node:http';
 import { afterAll, expect, it, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { bytes, startCluster } from './cluster.ts';
 import { another, frame, literal, preface, rawConnection, rawPost } from './connections.ts';
 import { get, post } from './gateway.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 const MiB = 1024 * 1024;
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
 const cluster = await startCluster(1);
 const { members } = cluster;
 const [{ client }] = members;
@@ -39,7 +39,13 @@ it('keeps a connection whose client cancels thousands of streams at its limit, a
       rest = rest.subarray(9 + rest.readUIntBE(0, 3));
     }
   });
-  const [data, headers, reset, settings, ping, goaway, windowUpdate] = [0, 1, 3, 4, 6, 7, 8];
+  const data = 0;
+  const headers = 1;
+  const reset = 3;
+  const settings = 4;
+  const ping = 6;
+  const goaway = 7;
+  const windowUpdate = 8;
   const path = literal('/etcdserverpb.Watch/Watch');
   const block = [0x83, 0x86, 0x04, ...path, 0x01, ...literal('etcd'), 0x0f, 0x10, ...literal('application/grpc')];
   const watch = (id) => [frame(headers, 4, id, block), frame(data, 0, id, [0, 0, 0, 0, 5, 10, 3, 10, 1, 97])];

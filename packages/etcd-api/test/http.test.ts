@@ -5,13 +5,13 @@ import { Agent } from 'node:http';
 import { Readable } from 'node:stream';
 import { RaftNode } from '@raft/core';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { bytes, startCluster } from './cluster.ts';
 import { another, frame, grpc, literal, preface, rawConnection, rawPost, sessionOf } from './connections.ts';
 import { decoded, get, open, post } from './gateway.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 const MiB = 1024 * 1024;
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000, interval: 5 });
 const cluster = await startCluster(3);
 const { members } = cluster;
 const [{ node, url, kv, client }] = members;
@@ -21,8 +21,9 @@ afterAll(cluster.stop);
 describe('HTTP/1.1', () => {
   it('gives a version that kubeadm accepts, also if the request arrives byte by byte', async () => {
     const socket = rawConnection(url).setNoDelay();
-    for (const byte of 'GET /version HTTP/1.0\r\n\r\n')
+    for (const byte of 'GET /version HTTP/1.0\r\n\r\n') {
       await new Promise((sent) => socket.write(byte, () => setImmediate(sent)));
+    }
     expect(String(Buffer.concat(await socket.toArray()))).toMatch(
       /200 OK.*{"etcdserver":"3.5.24","etcdcluster":"3.5.0"}$/s,
     );
@@ -125,10 +126,11 @@ describe('HTTP/2', () => {
     expect(await textOf(session.request({ ':path': '/health', ':method': 'HEAD' }))).toBe('');
     const status = session.request({ ':path': '/v3/maintenance/status', ':method': 'POST' }).end();
     expect(Number(JSON.parse(await textOf(status)).dbSize)).toBe(node.stats().stateBytes || 1);
-    for (const method of ['Check', 'Watch'])
+    for (const method of ['Check', 'Watch']) {
       expect(await once(grpc(session, `/grpc.health.v1.Health/${method}`), 'data')).toEqual([
         Buffer.of(0, 0, 0, 0, 2, 8, 1),
       ]);
+    }
     const [unknown] = await once(grpc(session, '/grpc.health.v1.Health/Check', [10, 1, 97]), 'response');
     expect(unknown['grpc-status']).toBe('5');
   });
@@ -155,9 +157,11 @@ describe('HTTP/2', () => {
     for (const [i, block] of blocks.entries()) {
       const id = 2 * i + 1;
       const sent = Buffer.concat([frame(1, 4, id, block), frame(0, 1, id, [0, 0, 0, 0, 3, ...range[1]])]);
-      for (const part of [sent.subarray(0, 5), sent.subarray(5, 20), sent.subarray(20)])
+      for (const part of [sent.subarray(0, 5), sent.subarray(5, 20), sent.subarray(20)]) {
         await new Promise((resolve) => socket.write(part, () => setImmediate(resolve)));
-      const [data, goaway] = [Buffer.of(0, 0, 0, 0, 0, id, 0, 0, 0, 0), Buffer.of(7, 0, 0, 0, 0, 0)];
+      }
+      const data = Buffer.of(0, 0, 0, 0, 0, id, 0, 0, 0, 0);
+      const goaway = Buffer.of(7, 0, 0, 0, 0, 0);
       await eventually(() => expect(received.includes(i < 4 ? data : goaway), `request ${i}`).toBe(true));
     }
   });
@@ -197,8 +201,9 @@ describe('maintenance', () => {
     const file = Buffer.concat((await stream.messages(1)).map(({ result }) => Buffer.from(result.blob, 'base64')));
     expect(file.length % 512).toBe(32);
     expect(file.subarray(-32)).toEqual(createHash('sha256').update(file.subarray(0, -32)).digest());
-    for (const wrong of [file.subarray(0, -1), Buffer.concat([file, bytes('x')])])
+    for (const wrong of [file.subarray(0, -1), Buffer.concat([file, bytes('x')])]) {
       await expect(RaftNode.verifyBackup(Readable.from([wrong]))).rejects.toThrow('more bytes follow');
+    }
     await using restored = await startCluster(1, {}, {}, [file]);
     expect(await restored.members[0].client.get('saved').string()).toBe('yes');
   });
@@ -239,7 +244,8 @@ describe('maintenance', () => {
   it('a lock has one holder at a time, on all members and across a move of the leader', async () => {
     const target = members.find((member) => !member.node.isLeader);
     const { member_id: targetID } = (await target.client.maintenance.status()).header;
-    let [holders, turns] = [0, 0];
+    let holders = 0;
+    let turns = 0;
     const contender = async ({ url: own }) => {
       const { key } = (await post(own, 'lock/lock', { name: bytes('turns') })).body;
       expect(++holders).toBe(1);

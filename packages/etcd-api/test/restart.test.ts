@@ -50,8 +50,9 @@ it('a restarted member shows no key before it knows that Auth was enabled after 
   const status = await post(url, 'maintenance/status');
   expect(status.body).toMatchObject({ dbSize: '1', errors: ['etcdserver: no leader'] });
   await start(1);
-  for (const { body } of await Promise.all(answers))
+  for (const { body } of await Promise.all(answers)) {
     expect(body.message).toMatch(/user name is empty|leader|timed out/);
+  }
 }, 60_000);
 
 it('a member that restarts alone says that it has no leader, and asks for no upgrade', {

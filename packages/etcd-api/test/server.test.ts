@@ -6,12 +6,12 @@ import { KvStateMachine } from '@raft/kv';
 import { createAuthority, issueCertificate, issueClientCertificate } from '@raft/security';
 import { Etcd3 } from 'etcd3';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { quickStartTest } from '../../../tooling/vitest/readme.ts';
 import { etcdServer } from '../src/index.ts';
 import { bytes, rawWatch, startCluster } from './cluster.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
 const single = await startCluster(1, { progressIntervalMs: 100 }, { maxCommandBytes: 3 * 2 ** 20 });
 const [{ node, kv, client, url }] = single.members;
 const revisionsOf = (responses) =>
@@ -64,8 +64,9 @@ describe('limits', () => {
   it('a transaction may have 128 operations and 32 levels', async () => {
     expect((await client.kv.txn(ranges(128))).responses).toHaveLength(128);
     expect((await client.kv.txn(nested(32))).succeeded).toBe(true);
-    for (const txn of [ranges(129), nested(33)])
+    for (const txn of [ranges(129), nested(33)]) {
       await expect(client.kv.txn(txn)).rejects.toThrow('too many operations');
+    }
   });
 
   it('a malformed call gets a status, and the connection stays usable', async () => {
@@ -145,8 +146,9 @@ describe('watches', () => {
     await eventually(() => expect(watch.responses).toHaveLength(1));
     watch.stream.pause();
     const written = [];
-    while (written.length < 100)
+    while (written.length < 100) {
       written.push(Number((await client.put('slow').value(Buffer.alloc(80_000))).header.revision));
+    }
     watch.stream.write({ progress_request: {} });
     watch.stream.resume();
     await eventually(() => expect(watch.responses.at(-1).watch_id).toBe('-1'));

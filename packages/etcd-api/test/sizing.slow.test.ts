@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../../tooling/processes/cluster.mjs';
+import { times } from '../../../tooling/vitest/lists.ts';
 import { hasAllRounds } from '../../../tooling/vitest/rounds.ts';
-import { times } from './small-heap/storms.ts';
 
 const WebSocket = createRequire(new URL('../../admin-http/', import.meta.url))('ws');
 const page = readFileSync(new URL('../../../docs/reference/limits.md', import.meta.url), 'utf8');

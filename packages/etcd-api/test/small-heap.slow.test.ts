@@ -2,8 +2,9 @@ import { connect } from '@raft/client';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Cluster } from '../../../tooling/processes/cluster.mjs';
+import { times } from '../../../tooling/vitest/lists.ts';
 import { seededRandom } from '../../../tooling/vitest/random.ts';
-import { junk, storms, text, times } from './small-heap/storms.ts';
+import { junk, storms, text } from './small-heap/storms.ts';
 
 const seed = Number(process.env.HEAP_SEED ?? 1);
 /** Each round has two kinds of requests at once. Fourteen rounds have every kind. */
@@ -43,8 +44,9 @@ beforeAll(async () => {
     pingTimeoutMs: 60_000,
   });
   kv = new KvClient(remote);
-  for (let i = 0; i < 100; i++)
+  for (let i = 0; i < 100; i++) {
     await kv.txn({ then: times(1_000, (j) => ({ type: 'set', key: `small/${i}/${j}`, value: j })) });
+  }
   for (let i = 0; i < 12; i++) await kv.set(`large/${i}`, text);
   await kv.set('junk', junk);
   await kv.set('bytes', Buffer.alloc(900_000, 0xfe));

@@ -8,7 +8,8 @@ import { KvStateMachine } from '../src/index.ts';
 it('the quota health check warns from 80 % usage, and a full map is logged once each time it fills', async () => {
   const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
   await using cluster = await KvCluster.start(['a'], { logger });
-  const [node, kv] = [cluster.nodes.get('a'), cluster.kv()];
+  const node = cluster.nodes.get('a');
+  const kv = cluster.kv();
   await kv.set('k', 'x'.repeat(10_000));
   const { bytes } = await kv.usage();
   async function filledTo(share) {

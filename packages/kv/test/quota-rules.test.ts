@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Refusal } from '../src/engine/refusal.ts';
 import { Account, growthOf, MapQuota } from '../src/quota.ts';
 
-const [KiB, MiB] = [1024, 1024 * 1024];
+const KiB = 1024;
+const MiB = 1024 * 1024;
 
 /** The quota during a command that has found the sizes `before`, and has added `growth` to them. */
 function during(quotaBytes, before, growth = {}, version = undefined) {

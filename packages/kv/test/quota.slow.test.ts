@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../tooling/vitest/lists.ts';
+import { LoneMap, set } from '../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
@@ -73,8 +74,9 @@ describe.each([
         const jobs = await claim(map, count, queue, text);
         expect(jobs).toHaveLength(count);
         expectBounded();
-        if (action !== 'time out')
+        if (action !== 'time out') {
           await map.kv.txn({ then: jobs.map((job) => step(action, { ...job, error: text }, queue)) });
+        }
         map.wakeAt(map.time + 1e7);
         await map.kv.txn({ then: [step('retryAll', {}, queue)] });
         expectBounded();
@@ -105,7 +107,8 @@ describe('results', () => {
   }
 
   it('are evicted before a write is rejected', async () => {
-    const [map, empty] = [await mapWith(MiB), await mapWith(MiB)];
+    const map = await mapWith(MiB);
+    const empty = await mapWith(MiB);
     for (let i = 0; i < 50; i++) await finish(map, `q${i}`, 20);
     const value = (i) => set(`${i}`, 'v'.repeat(1_000));
     expect(await fill(map, value)).toBe(await fill(empty, value));
@@ -205,8 +208,9 @@ describe('far above its quota', () => {
 
   it('jobs finish while locks and counters fill their reserves', async () => {
     const map = await backlog();
-    for (const kind of ['lock', 'counter'])
+    for (const kind of ['lock', 'counter']) {
       await fill(map, (i) => set(`_coordination/${kind}/${i}`, 'x'.repeat(5_000)));
+    }
     const [job] = await claim(map, 1, 'orders');
     const steps = [push('receipts'), push('receipts'), set('_coordination/counter/new', 'x'.repeat(6_000))];
     expect(await finish(map, job, 'orders', ...steps)).toMatchObject({ ok: true });

@@ -85,7 +85,8 @@ describe('the way to the leader', () => {
     const asked: string[] = [];
     const server = createServer(({ url }, response) => response.end(void asked.push(url)));
     server.on('connect', ({ url }, socket) => socket.end('HTTP/1.1 502 No\r\n\r\n', void asked.push(url)));
-    const [proxy, leader] = [await started(server), await closedServer()];
+    const proxy = await started(server);
+    const leader = await closedServer();
     const script = `import { forward } from '${new URL('../dist/index.js', import.meta.url)}';
       const request = new Request('http://shop.test/', { method: 'POST' });
       await forward(request, '${leader.url}', { nodeId: 'b', timeoutMs: 60_000 }).catch(() => {});`;
@@ -118,8 +119,9 @@ describe('the host that the client named', () => {
     { origin: 'null' },
   ])('does not let a page with %j write', async (given) => {
     const leader = await guarded();
-    for (const server of [leader, await followerOf(leader)])
+    for (const server of [leader, await followerOf(leader)]) {
       expect((await exchange(server, { headers: { host: 'shop.test', ...given } })).status).toBe(403);
+    }
   });
 
   it('is not believed of a page that claims to be a follower', async () => {
@@ -244,8 +246,9 @@ describe('a write that fails', () => {
     onTestFinished(() => files.remove());
     const untrusted = createTlsServer({ key: files.text('root.key'), cert: files.text('root.crt') });
     const resetting = createTcpServer((socket) => socket.once('data', () => socket.resetAndDestroy()));
-    for (const server of [untrusted, resetting, createServer()])
+    for (const server of [untrusted, resetting, createServer()]) {
       await expect(send(`https://127.0.0.1:${(await started(server)).port}`)).rejects.toMatchObject(neverSent);
+    }
   });
 
   it('is in doubt after a reset on a reused connection, even if the next connection would be refused', async () => {

@@ -64,9 +64,11 @@ it('has a size limit, and no value for an empty body', async () => {
 it('a body that was read already is an error, unless there was none', async () => {
   const request = (body, length) =>
     new Request('http://here', { method: 'POST', body, headers: { 'Content-Length': length } });
-  const [used, usedEmpty] = [request('[1]', '3'), request('', '0')];
+  const used = request('[1]', '3');
+  const usedEmpty = request('', '0');
   await Promise.all([used.text(), usedEmpty.text()]);
-  for (const taken of [used, request(null, '3')])
+  for (const taken of [used, request(null, '3')]) {
     await expect(readJson(taken)).rejects.toMatchObject({ details: { reason: 'already-read' } });
+  }
   expect(await readJson(usedEmpty)).toBeUndefined();
 });

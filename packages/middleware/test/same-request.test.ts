@@ -80,8 +80,9 @@ describe.each(setUps)('%s under the prefix %j', (name, prefix) => {
     seen.push({ ...request, headers: without(changedInRequest, headers) });
     const route = request.url.slice(prefix.length + 1);
     if (route === 'login') session.user = 'ann';
-    if (route === 'events')
+    if (route === 'events') {
       return { headers: { 'content-type': headers.accept }, stream: pieces(on(events, 'piece', { close: ['end'] })) };
+    }
     return answers[route] ?? { headers: plain, text: `for ${session.user || 'a guest'}` };
   }
 
@@ -119,8 +120,9 @@ describe.each(setUps)('%s under the prefix %j', (name, prefix) => {
   it('a login through a follower starts a session, which holds there and at the leader', async () => {
     const { headers } = await exchange(servers.forward, asBrowser({ path: '/login' }));
     const cookie = headers['set-cookie'].map((one) => one.split(';')[0]).join('; ');
-    for (const server of [servers.forward, servers.leader])
+    for (const server of [servers.forward, servers.leader]) {
       expect((await exchange(server, asBrowser({ headers: { cookie } }))).text).toBe('for ann');
+    }
   });
 
   it.each(['text/event-stream', 'application/x-ndjson'])('a stream of %s is not held back', async (accept) => {

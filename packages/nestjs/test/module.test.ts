@@ -116,10 +116,8 @@ it('at shutdown is not ready, takes no more jobs, and waits for a running one on
   }
   decorate(Work, 'job', RaftWorker('q'));
   const jobs = queue(cluster.kv, 'q');
-  const [patient, hasty] = [
-    await start({ kv: cluster.kv }, { providers: [Work] }),
-    await start({ kv: cluster.kv, drainMs: 1 }, { providers: [Work] }),
-  ];
+  const patient = await start({ kv: cluster.kv }, { providers: [Work] });
+  const hasty = await start({ kv: cluster.kv, drainMs: 1 }, { providers: [Work] });
   await jobs.pushMany([1, 2, 3]);
   await cluster.advance(100);
   const health = patient.get(RaftHealthIndicator);

@@ -45,10 +45,13 @@ async function emptyKubernetes(asked) {
 
 it("Forge's YAML example forms a cluster, with mutual TLS and Kubernetes", async () => {
   const example = readFileSync(new URL('../../config/test/fixtures/extension.yaml', import.meta.url), 'utf8');
-  const [[port, ...adminPorts], asked] = [await freePorts(4), []];
-  const [authority, kubeconfig] = [await createAuthority({ keyBits: 2048 }), await emptyKubernetes(asked)];
+  const [port, ...adminPorts] = await freePorts(4);
+  const asked = [];
+  const authority = await createAuthority({ keyBits: 2048 });
+  const kubeconfig = await emptyKubernetes(asked);
   await expectOneCluster(async (nodeId, i, dir) => {
-    const [host, files] = [`127.0.0.1${i}`, newFolder()];
+    const host = `127.0.0.1${i}`;
+    const files = newFolder();
     await writeCertificateFiles(
       { certFile: `${files}/server.crt`, keyFile: `${files}/server.key`, caFile: `${files}/ca.crt` },
       await issueCertificate({ authority, nodeId, hosts: [host] }),

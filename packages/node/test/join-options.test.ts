@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { lock } from '@raft/coordination';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { eventually, newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
+import { newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 
 // On a slow disk SQLite starts a thread of its own, whatever `thread` says.
@@ -39,7 +39,8 @@ it('joinCluster rejects the id option if neither peers nor discovery is given', 
 });
 
 it('joinCluster rejects a directory that was written with a custom state machine if the stateMachine option is missing', async () => {
-  const [dir, stateMachine] = [newFolder(), new URL('support/bank.mjs', import.meta.url)];
+  const dir = newFolder();
+  const stateMachine = new URL('support/bank.mjs', import.meta.url);
   await (await joinHere({ dir, stateMachine })).stop();
   await expect(joinHere({ dir })).rejects.toThrow("runs the state machine 'bank'");
 });
@@ -48,7 +49,8 @@ describe.each([
   ['dir', 'leader'],
   ['endpoints', 'client'],
 ])('with %s', (shape, role) => {
-  let [member, options] = [];
+  let member;
+  let options;
   beforeAll(async () => {
     const [adminPort] = await freePorts(1);
     const own = { dir: newFolder(), adminPort, config: quiet };
@@ -83,7 +85,7 @@ describe.each([
     const cluster = await joinHere({ ...options, logger: { ...recordingLogger(), warn: log, error: log } });
     cluster.on('node.stopped', () => JSON.parse('broken'));
     await cluster.stop();
-    await eventually(() => log.mock.calls.flat().join()).toContain('listener');
+    await expect.poll(() => log.mock.calls.flat().join()).toContain('listener');
   });
 
   it('stop rejects a wrong option, and stops nothing', async () => {

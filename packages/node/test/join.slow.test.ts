@@ -23,7 +23,9 @@ import { joinCluster, startNode } from '../src/index.ts';
 const forms = ['member', 'shared member', 'endpoints'];
 
 describe.each(forms)('as a %s', (form) => {
-  let [observer, options, adminPort] = [];
+  let observer;
+  let options;
+  let adminPort;
   /** In the first form the tested process runs the member, so the observer must not. */
   beforeAll(async () => {
     [adminPort] = await freePorts(1);
@@ -54,7 +56,8 @@ describe.each(forms)('as a %s', (form) => {
 
   it('fails no call whose deadline passes while the event loop is blocked', async () => {
     await using cluster = await joinCluster(options);
-    const [value, limit] = ['x'.repeat(500_000), { timeoutMs: 1_000 }];
+    const value = 'x'.repeat(500_000);
+    const limit = { timeoutMs: 1_000 };
     await cluster.kv.set('large', value);
     await new Promise(setImmediate);
     const sent = cluster.kv.get('large', limit);
@@ -147,7 +150,8 @@ describe('processes that share a folder', () => {
   });
 
   it('must use the same member id, and wait with a warning while startNode has the store open', async () => {
-    const [dir, [port]] = [newFolder(), await freePorts(1)];
+    const dir = newFolder();
+    const [port] = await freePorts(1);
     const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir };
     const first = await joinCluster(options);
     await expect(joinCluster({ ...options, id: 'b' })).rejects.toThrow("it is 'a', not 'b'");
@@ -292,7 +296,8 @@ it('grows from a cluster of one to three, with its data', async () => {
 });
 
 it('renews a lock through endpoints with a token and TLS, while the event loop is blocked', async () => {
-  const [[adminPort], dir] = [await freePorts(1), newFolder()];
+  const [adminPort] = await freePorts(1);
+  const dir = newFolder();
   const authority = await createAuthority({ keyBits: 2048 });
   const [certFile, keyFile, caFile] = ['cert', 'key', 'ca'].map((name) => `${dir}/${name}.pem`);
   const credentials = await issueCertificate({ authority, nodeId: 'a', hosts: ['127.0.0.1'] });

@@ -12,7 +12,8 @@ it('two joinCluster calls on one long directory path share a member, and the sec
   const first = await joinCluster({ dir, config: quiet });
   await using second = await joinCluster({ dir, config: quiet });
   expectMode(join(dir, 'local'), 0o700);
-  const [own, other] = [await lock(first.kv, 'own'), await lock(second.kv, 'other', { ttlMs: 600_000 })];
+  const own = await lock(first.kv, 'own');
+  const other = await lock(second.kv, 'other', { ttlMs: 600_000 });
   const large = 'é'.repeat(400_000);
   await second.kv.set('large', large);
   expect((await first.kv.get('large')).value).toBe(large);
@@ -22,7 +23,8 @@ it('two joinCluster calls on one long directory path share a member, and the sec
   );
 
   const count = { type: 'increment', key: 'count' };
-  let [isStopped, written] = [false, 0];
+  let isStopped = false;
+  let written = 0;
   const load = (async () => {
     for (; !isStopped; written++) await second.kv.txn({ then: [count] });
   })();

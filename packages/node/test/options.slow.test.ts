@@ -6,12 +6,13 @@ import { lock, tryLock } from '@raft/coordination';
 import { RaftNode } from '@raft/core';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { eventually, newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
+import { newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 
 it('a member with a different secret cannot join', async () => {
   const peers = (await freePorts(2)).map((port, i) => `${'ab'[i]}=127.0.0.1:${port}`);
-  const [logger, abort] = [recordingLogger(), new AbortController()];
+  const logger = recordingLogger();
+  const abort = new AbortController();
   const joining = Promise.allSettled(
     [...'ab'].map((id) =>
       joinCluster({
@@ -24,13 +25,14 @@ it('a member with a different secret cannot join', async () => {
       }),
     ),
   );
-  await eventually(() => logger.warnings.join('\n')).toMatch(/a different cluster secret/);
+  await expect.poll(() => logger.warnings.join('\n')).toMatch(/a different cluster secret/);
   abort.abort('enough');
   expect((await joining).map(({ reason }) => reason)).toEqual(['enough', 'enough']);
 });
 
 it('followRestores lets a process go on with a restored cluster', async () => {
-  const [[adminPort], dir] = [await freePorts(1), newFolder()];
+  const [adminPort] = await freePorts(1);
+  const dir = newFolder();
   const endpoints = `127.0.0.1:${adminPort}`;
   await using lost = await joinCluster({ dir: newFolder(), adminPort, config: quiet });
   await using following = await joinCluster({ endpoints, followRestores: true });
@@ -40,7 +42,7 @@ it('followRestores lets a process go on with a restored cluster', async () => {
   await RaftNode.restore(Readable.from(lost.backup()), storage);
   await lost.stop();
   await using _restored = await joinCluster({ dir, adminPort, config: quiet });
-  await eventually(() => following.kv.get('key')).toMatchObject({ value: 1 });
+  await expect.poll(() => following.kv.get('key')).toMatchObject({ value: 1 });
   await expect(staying.kv.get('key')).rejects.toMatchObject({ code: 'RAFT_CLUSTER_MISMATCH' });
 });
 

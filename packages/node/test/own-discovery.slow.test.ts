@@ -3,7 +3,7 @@ import { createNode } from '@raft/config';
 import { registryDiscovery } from '@raft/core/discovery';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
+import { newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.js';
 
 function discoveryIn(entries) {
@@ -41,7 +41,7 @@ it("a discovery of one's own takes the settings of a registry", async () => {
     }),
   );
   await leaving.stop();
-  await eventually(async () => (await first.clusterInfo()).nodes.map(({ id }) => id)).toEqual(['a', 'c', 'd']);
+  await expect.poll(async () => (await first.clusterInfo()).nodes.map(({ id }) => id)).toEqual(['a', 'c', 'd']);
 }, 90_000);
 
 it('the rules between those settings still hold', async () => {

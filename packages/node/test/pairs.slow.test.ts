@@ -5,7 +5,8 @@ import { events } from './pairs/events.ts';
 import { features } from './pairs/features.ts';
 import { inVirtualTime, World } from './pairs/world.ts';
 
-const [rows, columns] = [Object.keys(features), Object.keys(events)];
+const rows = Object.keys(features);
+const columns = Object.keys(events);
 const cellOf = (row: string, column: string) => features[row].outcomes[column] ?? features[row].outcomes.usually;
 
 describe.each(rows)('%s', (row) => {

@@ -15,7 +15,8 @@ async function scrape({ metrics }) {
 
 it('a member reports depth, age, failures, and overdue and missed ticks', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [kv, instrumented] = [cluster.kv(), instrument(cluster.nodes.get('a'))];
+  const kv = cluster.kv();
+  const instrumented = instrument(cluster.nodes.get('a'));
   const mails = queue(kv, 'mail');
   await mails.pushMany([1, 2, 3], { attempts: 1 });
   await (await mails.take()).nack();
@@ -46,7 +47,8 @@ it('a member reports depth, age, failures, and overdue and missed ticks', async 
 
 it('a member reports the custom ids that a retention has lost', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [kv, instrumented] = [cluster.kv(), instrument(cluster.nodes.get('a'))];
+  const kv = cluster.kv();
+  const instrumented = instrument(cluster.nodes.get('a'));
   const mails = queue(kv, 'mail');
   await mails.setRetention({ completed: { maxCount: 10 } });
   await mails.push(1, { id: 'a' });
@@ -61,7 +63,8 @@ it('a member reports the custom ids that a retention has lost', async () => {
 
 it('the number of series is bounded, and nothing is left out of the sums', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [kv, instrumented] = [cluster.kv(), instrument(cluster.nodes.get('a'))];
+  const kv = cluster.kv();
+  const instrumented = instrument(cluster.nodes.get('a'));
   const names = Array.from({ length: 80 }, (_, i) => `name-${i}`);
   const states = names.map((name, i) => ({
     type: 'set',

@@ -124,7 +124,8 @@ describe.each(chainViews)('with chains %s', (_, view) => {
 
   it("a member's connection outlives its certificate, also across a reload, but not its revocation", async () => {
     useVirtualTime();
-    const [caFile, crlFile] = [pki.write('ca', pki.text('root.crt')), pki.write('crl', pki.list('root', []))];
+    const caFile = pki.write('ca', pki.text('root.crt'));
+    const crlFile = pki.write('crl', pki.list('root', []));
     const { open, files } = await guardedServer(pki, { caFile, crlFile }, { outlivesExpiry: true });
     const { socket } = await open('alice');
     passDays(3);

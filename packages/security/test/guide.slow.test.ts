@@ -38,7 +38,8 @@ it('the programs of the reference make certificates that nodes accept, and renew
 });
 
 it('nodes can connect at each step of changing the authority', async () => {
-  const [old, authority] = [await sharedNode(), await createAuthority({ keyBits: 2048 })];
+  const old = await sharedNode();
+  const authority = await createAuthority({ keyBits: 2048 });
   const both = `${(await sharedAuthority()).cert}${authority.cert}`;
   const trustsBoth = { ...old, ca: both };
   const next = await issueCertificate({ authority, nodeId: 'node-1' });

@@ -106,7 +106,8 @@ describe('reading', () => {
       removed: fc.oneof(fc.nat(3), fc.nat()),
       added: fc.uint8Array({ maxLength: 6 }),
     });
-    const [bob, root] = [certificate('bob'), certificate('root')];
+    const bob = certificate('bob');
+    const root = certificate('root');
     const [original] = parseLists(Buffer.from(own));
     const property = fc.property(
       fc.constantFrom(...samples),

@@ -10,6 +10,7 @@ import {
   writeCertificateFiles,
 } from '@raft/security';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { expectMode, needs } from '../../../tooling/vitest/platform.ts';
 import { issuerFrom } from '../src/certificates/issuer.js';
 import { nameFields } from '../src/certificates/name-fields.js';
@@ -57,8 +58,6 @@ function opened(options: TlsFilesOptions): TlsFiles {
   onTestFinished(() => source.close());
   return source;
 }
-
-const eventually = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 60_000, interval: 5 });
 
 describe('certificate files', () => {
   it('are written with the key readable by its owner only', async () => {
@@ -228,7 +227,8 @@ describe('credentials from files', () => {
   it('notify every subscribed listener, even if one throws', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 0 });
-    const [gone, told] = [vi.fn(), vi.fn()];
+    const gone = vi.fn();
+    const told = vi.fn();
     source.onChange(() => {
       throw new Error('no');
     });
@@ -244,7 +244,8 @@ describe('credentials from files', () => {
     const files = await place();
     const timers = (): number => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length;
     const before = timers();
-    const [open, closed] = [opened({ ...files, checkIntervalMs: 10 }), opened({ ...files, checkIntervalMs: 10 })];
+    const open = opened({ ...files, checkIntervalMs: 10 });
+    const closed = opened({ ...files, checkIntervalMs: 10 });
     expect(timers()).toBe(before);
     closed.close();
     await writeCertificateFiles(files, second, replace);

@@ -39,7 +39,8 @@ function attempt(machine, kind, script) {
 
 it('commands do what they do to plain values, whatever failures, queries and restores come between', async () => {
   const property = fc.asyncProperty(steps, async (list) => {
-    let [machine, model] = [machineOf(initial()), initial()];
+    let machine = machineOf(initial());
+    let model = initial();
     for (const { seed, kind } of list) {
       const script = scriptOf(seed, { objectKeys: true, withoutPrototype: true });
       if (kind === 'restore') machine = await machine.restored();
@@ -62,9 +63,9 @@ it('a member that restores a snapshot before each command stays equal to one tha
     for (const { seed, kind } of list) {
       const script = scriptOf(seed, { byIdentity: true, objectKeys: true, withoutPrototype: true });
       restoring = await restoring.restored();
-      if (kind === 'apply' || kind === 'restore')
+      if (kind === 'apply' || kind === 'restore') {
         expect(show(applying.apply(script))).toBe(show(restoring.apply(script)));
-      else attempt(applying, kind, script);
+      } else attempt(applying, kind, script);
       // A snapshot also tells which objects are shared.
       expect([await applying.snapshot(), applying.digest()]).toEqual([await restoring.snapshot(), restoring.digest()]);
     }

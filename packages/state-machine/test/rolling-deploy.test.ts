@@ -54,7 +54,8 @@ it('a bank is upgraded and rolled back node by node under load, with one answer 
 
   let isOver = false;
   const clients = ['ada', 'bob', 'eve'].map(async (id) => {
-    let [sequence, hasBonus] = [0, false];
+    let sequence = 0;
+    let hasBonus = false;
     for (; !isOver; await after(20)) {
       const session = { id, sequence: ++sequence };
       const booked = await call(sequence, (bank) => bank.apply('book', id, { session }));

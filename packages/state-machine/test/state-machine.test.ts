@@ -131,8 +131,9 @@ describe('on a node', () => {
     await expect(apply('b', { id: 1 })).rejects.toMatchObject(invalid('payload.id'));
     await expect(apply('constructor')).rejects.toMatchObject(invalid('one of: a, b'));
     await expect(read('toString')).rejects.toMatchObject(invalid('unknown query'));
-    for (const command of [null, 'a', { type: 'a', at: 0 }])
+    for (const command of [null, 'a', { type: 'a', at: 0 }]) {
       await expect(node.apply(command)).rejects.toMatchObject(invalid('invalid'));
+    }
     expect(await node.barrier()).toBe(index + 1);
   });
 

@@ -56,10 +56,12 @@ describe.each(Object.entries(accepted))('%s', (_, [make, change]) => {
   });
 
   it('changes only in a command that succeeds, and then changes the digest', async () => {
-    const [given, kept] = [make(), []];
+    const given = make();
+    const kept = [];
     const machine = machineOf({});
     machine.apply(store(given));
-    const [snapshot, digest] = [await machine.snapshot(), machine.digest()];
+    const snapshot = await machine.snapshot();
+    const digest = machine.digest();
     const failing = (state) => {
       change(state.value);
       throw new CommandRejected('no', state.value);

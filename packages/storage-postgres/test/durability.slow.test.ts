@@ -107,7 +107,8 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
     it('is detected, and the store opens only for repair until the loss is accepted', async () => {
       const store = await openStore();
       await store.set(text('a'), text('1'));
-      const [data, copy] = [join(server.folder, 'data'), join(server.folder, 'copy')];
+      const data = join(server.folder, 'data');
+      const copy = join(server.folder, 'copy');
       await server.halt();
       execFileSync('cp', ['-a', data, copy]);
       await server.start();
@@ -221,7 +222,8 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
 
     it('in session mode, each store keeps to its schema and excludes others from it', async () => {
       const dsn = `${pooler.url}/session`;
-      const [one, two] = [await openStore({ dsn }), await openStore({ dsn })];
+      const one = await openStore({ dsn });
+      const two = await openStore({ dsn });
       await two.set(text('two'), text('2'));
       await one.set(text('one'), text('1'));
       expect([await keysIn(one.schema), await keysIn(two.schema)]).toEqual(['one', 'two']);

@@ -54,7 +54,8 @@ describe.skipIf(missing !== undefined)('on a PostgreSQL with its default setting
   });
 
   it('new and earlier schemas take writes under a publication of all tables', async () => {
-    const [created, schema] = [await openStore(), await schemaWithoutKey()];
+    const created = await openStore();
+    const schema = await schemaWithoutKey();
     await publish();
     for (const store of [created, await openStore({ schema })]) await store.set(text('b'), text('2'));
     expect([await keysIn(created.schema), await keysIn(schema)]).toEqual(['b', 'a,b']);
@@ -98,7 +99,8 @@ describe.skipIf(missing !== undefined)('on a PostgreSQL with its default setting
     ['for a role that does not own it', 'writer', '42501'],
     ['during a dump', 'postgres', '55P03'],
   ])('an earlier schema opens %s, with a warning that has the cause', async (_, role, code) => {
-    const [schema, warn] = [await schemaWithoutKey(), vi.fn()];
+    const schema = await schemaWithoutKey();
+    const warn = vi.fn();
     await beginDump(schema);
     const store = await openStore({ schema, dsn: dsnOf(role), logger: { ...silentLogger, warn } });
     // A reconnect does not try to add the key again.

@@ -27,7 +27,8 @@ describe('the file', () => {
 
   it('may be a link: the log is next to its target', async ({ skip }) => {
     needs('symbolic links without a privilege')({ skip });
-    const [real, link] = [newPath(), newPath()];
+    const real = newPath();
+    const link = newPath();
     writeFileSync(real, '');
     symlinkSync(real, link);
     const store = await openStore({ path: link });

@@ -61,7 +61,8 @@ describe('a corrupt write-ahead log', () => {
     for (const [n, size] of sizes.entries()) {
       await store.set(text(`key ${n}`), Buffer.alloc(Math.abs(size), n), { sync: size > 0 });
       if (size < 0) continue;
-      const [intact, corrupt] = [killed(store), killed(store)];
+      const intact = killed(store);
+      const corrupt = killed(store);
       await intact.open();
       expect(await countIn(intact)).toBe(n + 1);
       flip(`${corrupt.path}-wal`, -100);
@@ -75,7 +76,8 @@ describe('a corrupt write-ahead log', () => {
       // The second of two equal large values writes no frame.
       const [key, bytes] = n === 11 || n === 12 ? ['large', 2_000] : [`key ${n}`, 900];
       await store.set(text(key), Buffer.alloc(bytes, 1), { sync: true });
-      const [intact, truncated] = [killed(store), killed(store)];
+      const intact = killed(store);
+      const truncated = killed(store);
       await intact.open();
       expect(await intact.get(text(key))).toHaveLength(bytes);
       truncateSync(`${truncated.path}-wal`, statSync(`${truncated.path}-wal`).size - frameBytes);

@@ -59,7 +59,8 @@ describe('the worker thread', () => {
   it('reports lost writes until the loss is accepted', async () => {
     const store = await openStore({ workerThread });
     await store.set(text('a'), text('1'), { sync: true });
-    const [database, mark] = [store.path, `${store.path}-synced`];
+    const database = store.path;
+    const mark = `${store.path}-synced`;
     await store.close();
     const older = readFileSync(database);
     await store.open();

@@ -23,7 +23,8 @@ it.each([
 
 it('each setup gets its teardown, also if it returns the same place', async () => {
   collectWarnings();
-  const [store, teardown] = [memoryStorage(), vi.fn()];
+  const store = memoryStorage();
+  const teardown = vi.fn();
   await compareTwoPlaces({ name: 'one place', setup: () => 'the database', storage: () => store, teardown });
   expect(teardown).toHaveBeenCalledTimes(2);
 });

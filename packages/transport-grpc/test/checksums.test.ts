@@ -63,7 +63,8 @@ function side() {
 }
 
 function connected() {
-  const [dialler, acceptor] = [side(), side()];
+  const dialler = side();
+  const acceptor = side();
   acceptor.receive(dialler.send(hello));
   dialler.receive(acceptor.send(reply));
   return { dialler, acceptor };
@@ -84,7 +85,8 @@ describe('with any one bit flipped', () => {
 
   it('in an element or its prefix, neither its messages nor later ones are delivered', () => {
     const { dialler, acceptor: intact } = connected();
-    const [element, next] = [dialler.send(...writes), dialler.send(later)];
+    const element = dialler.send(...writes);
+    const next = dialler.send(later);
     intact.receive(Buffer.concat([element, next]));
     expect(intact.frames).toEqual([hello, ...writes, later]);
     for (const flipped of flipsOf(element)) {
@@ -98,7 +100,8 @@ describe('with any one bit flipped', () => {
 
   it('in the handshake, no message is delivered', () => {
     for (const flipped of flipsOf(side().send(hello))) {
-      const [dialler, acceptor] = [side(), side()];
+      const dialler = side();
+      const acceptor = side();
       dialler.send(hello);
       acceptor.receive(flipped);
       dialler.receive(acceptor.send(reply));
@@ -111,7 +114,8 @@ describe('with any one bit flipped', () => {
 
   it('in the reply, no message is delivered', () => {
     for (const flipped of flipsOf(side().send(reply))) {
-      const [dialler, acceptor] = [side(), side()];
+      const dialler = side();
+      const acceptor = side();
       acceptor.receive(dialler.send(hello));
       dialler.receive(flipped);
       if (dialler.frames.length > 0) acceptor.receive(dialler.send(later));

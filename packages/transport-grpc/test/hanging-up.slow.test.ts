@@ -81,7 +81,8 @@ it('a pending connect is cancelled after the timeout', async () => {
 });
 
 it('a peer that falls silent does not keep the connection open when the node stops', async () => {
-  const [node, peer] = [await startNode(), await startNode({}, 'silent')];
+  const node = await startNode();
+  const peer = await startNode({}, 'silent');
   const proxy = await TcpProxy.start(peer.transport.address());
   onTestFinished(() => proxy.close());
   const socket = await dial(node, proxy.address.port);

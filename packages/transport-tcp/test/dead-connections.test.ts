@@ -58,7 +58,8 @@ it('a peer that restarts is a warning only when it has not listened for ten seco
 describe('when the control connection was lost and a new one is up', () => {
   it('the connections of the other lanes are replaced without waiting for a pong', async () => {
     const { clock, node, next, connect } = await bench();
-    const [control, log] = [await connect('control'), await connect('log')];
+    const control = await connect('control');
+    const log = await connect('log');
     clock.advance(1_000);
     control.destroy();
     await node.losesContact('raw');
@@ -123,7 +124,9 @@ describe('a dial for votes and heartbeats that hangs', () => {
 describe('when the peer replaces a connection of its own', () => {
   it('the connections to it are pinged, and those that do not answer are dropped', async () => {
     const { clock, node, connect } = await bench();
-    const [control, log, snapshot] = [await connect('control'), await connect('log'), await connect('snapshot')];
+    const control = await connect('control');
+    const log = await connect('log');
+    const snapshot = await connect('snapshot');
     for (let i = 0; i < 2; i++) await (await RawSocket.greet(node.transport.address())).answer();
     for (const raw of [control, log, snapshot]) expect((await raw.hears(3))[2]?.kind).toBe(FrameKind.ping);
     for (const raw of [control, snapshot]) raw.say(FrameKind.pong);
@@ -150,7 +153,8 @@ describe('when the peer replaces a connection of its own', () => {
 describe('a connection for entries or snapshots', () => {
   it('is dropped within two seconds of a message that no pong confirms', async () => {
     const { clock, node, send, connect } = await bench();
-    const [control, log] = [await connect('control'), await connect('log')];
+    const control = await connect('control');
+    const log = await connect('log');
     send(messageIn.log);
     clock.advance(2_000);
     await log.isClosed();

@@ -183,7 +183,8 @@ describe('a peer without a configured address', () => {
 
   it('is dialled at the address that it advertised last', async () => {
     const { node } = await startNode();
-    const [before, after] = [await startListener(), await startListener()];
+    const before = await startListener();
+    const after = await startListener();
     const first = await RawSocket.greet(node.transport.address(), before.address);
     await first.answer();
     node.transport.send('raw', heartbeat(1));

@@ -50,7 +50,8 @@ describe('peerNames', () => {
 
 describe('the check of the own certificate', () => {
   pki.issue('middle', { subject: '/CN=middle', isAuthority: true });
-  const [root, middle] = [pki.text('root.crt'), pki.text('middle.crt')];
+  const root = pki.text('root.crt');
+  const middle = pki.text('middle.crt');
   const good = certificate({ names: 'DNS:a' });
   const below = certificate({ names: 'DNS:a', issuer: 'middle' });
 

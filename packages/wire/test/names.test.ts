@@ -170,7 +170,8 @@ it('a failing name is not looked up again once no dial waits', async () => {
 
 it('a silent name does not delay another, and closing cancels its look-up', async () => {
   const { names, lookUps, dial } = setUp();
-  const [silent, other] = [dial('b'), dial('c')];
+  const silent = dial('b');
+  const other = dial('c');
   lookUps[1].find('10.0.0.3');
   await after(1);
   expect([silent.result, other.result]).toEqual([undefined, '10.0.0.3']);

@@ -34,8 +34,9 @@ export function goldenWorkloads(release: string) {
   afterAll(() => recordings.clear());
 
   function expectedOf(name: string): ExpectedWorkload {
-    if (!recordings.has(name))
+    if (!recordings.has(name)) {
       recordings.set(name, JSON.parse(readFileSync(join(unpacked, name, 'expected.json'), 'utf8')));
+    }
     return recordings.get(name)!;
   }
 

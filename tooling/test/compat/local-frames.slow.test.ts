@@ -88,8 +88,9 @@ describe.each(releasesWith('local-frames.json'))('a data directory of release %s
         } else if (type === 'return') {
           const [, answeredId, answer] = await next('return');
           expect([answeredId, typeof answer]).toEqual([id, typeof value]);
-          if (typeof value === 'object' && value !== null)
+          if (typeof value === 'object' && value !== null) {
             expect(Object.keys(answer)).toEqual(expect.arrayContaining(Object.keys(value)));
+          }
         }
         answered.add(type);
       }

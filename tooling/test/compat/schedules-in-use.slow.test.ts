@@ -13,7 +13,8 @@ describe.each(releases)('the schedules and retention of release %s', (release) =
   test.each(['snapshot', 'log'] as const)('continue from its %s', async (name) => {
     const { node, expected, skip } = await start('schedules');
     const kv = new KvClient(node);
-    const [jobs, reports] = [queue(kv, name), queue(kv, `${name}-reports`)];
+    const jobs = queue(kv, name);
+    const reports = queue(kv, `${name}-reports`);
     const { schedule } = expected.rounds[name];
     expect(await reports.getSchedule('hourly')).toMatchObject(schedule);
     expect(await queue(kv, `${name}-ticks`).take()).toMatchObject({ value: 'ticked', schedule: { id: 'ended' } });

@@ -163,8 +163,9 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
   ])('exposes the ports of %j', async (values, ports) => {
     const objects = await render(values, secure);
     expect(portsOf(objects['Service/orders'].spec)).toEqual(ports);
-    for (const holder of [objects['Service/orders-peers'].spec, containerIn(objects)])
+    for (const holder of [objects['Service/orders-peers'].spec, containerIn(objects)]) {
       expect(portsOf(holder)).toEqual({ ...ports, raft: 7000 });
+    }
     expect(Object.keys(rulesIn(objects))).toEqual(Object.keys(ports));
     expect((await loaded(configIn(objects), pod)).etcd_api.bind_port).toBe(ports.etcd ?? 2379);
   });
@@ -189,10 +190,8 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
   });
 
   it('passes on volumes, labels, a priority class and a Service type, and keeps numbers as they were typed', async () => {
-    const [volume, mount] = [
-      { name: 'backups', emptyDir: {} },
-      { name: 'backups', mountPath: '/backups' },
-    ];
+    const volume = { name: 'backups', emptyDir: {} };
+    const mount = { name: 'backups', mountPath: '/backups' };
     const objects = await render({
       image: { tag: 20261226 },
       commonLabels: { build: 20261226 },

@@ -16,8 +16,9 @@ it("the manual's requests write a key and read it, and a wrong request is shown 
   const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };
   const post = async (path, body) => (await fetch(origin + path, { method: 'POST', headers, body })).json();
   const results = [];
-  for (const [, path, body] of page.matchAll(/^curl localhost:8080(\S+) -d '(.*)'$/gm))
+  for (const [, path, body] of page.matchAll(/^curl localhost:8080(\S+) -d '(.*)'$/gm)) {
     results.push(await post(path, body));
+  }
   expect(results).toMatchObject([{ index: expect.any(Number) }, { value: { key: 'user:123', value: 'Ada' } }]);
 
   const { detail } = await post('/consensus/read', '"user:123"');

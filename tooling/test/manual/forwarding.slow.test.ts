@@ -55,8 +55,10 @@ it("a leader that shuts down in the manual's order leaves no forwarded write in 
   const followers = services.filter((one) => one !== leader);
   const { nodeId } = leader.cluster;
 
-  const [writers, problems] = [[], []];
-  let [next, isRunning] = [0, true];
+  const writers = [];
+  const problems = [];
+  let next = 0;
+  let isRunning = true;
   const clients = [...followers, ...followers].map(async ({ url }) => {
     while (isRunning) {
       const response = await fetch(url, { method: 'POST', body: `key ${next++}` });

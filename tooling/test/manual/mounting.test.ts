@@ -14,7 +14,8 @@ import { TestCluster } from '../../vitest/test-cluster.ts';
 import { blocksIn } from './pages.ts';
 
 const require = createRequire(join(root, 'packages/middleware/'));
-const [express, fastify] = [require('express'), require('fastify')];
+const express = require('express');
+const fastify = require('fastify');
 const token = 'a-token-of-this-test-0123456789abcdef';
 
 /** Runs the manual's recipe that uses this adapter. */
@@ -47,7 +48,8 @@ const afterParser = {
     return { api: mount('toExpress', { app, ...given }), server: app.listen(0, '127.0.0.1') };
   },
   async Fastify({ node, access }) {
-    const [app, api] = [fastify(), adminApi(node, { access })];
+    const app = fastify();
+    const api = adminApi(node, { access });
     app.addHook(
       'preHandler',
       toFastify((request) => api.fetch(request)),

@@ -18,7 +18,8 @@ const token = 'a-token-of-this-test-0123456789abcdef';
 
 /** Three members with default timings, behind the manual's configuration with only its addresses replaced. */
 async function startBehindNginx() {
-  const [folder, ports] = [newFolder(), await freePorts(6)];
+  const folder = newFolder();
+  const ports = await freePorts(6);
   const adminPorts = ports.slice(3);
   const site = blocksIn('nginx')[0]
     .code.replace(/10\.0\.0\.(\d):8080/g, (_, n) => `127.0.0.1:${adminPorts[n - 1]}`)
@@ -83,10 +84,12 @@ describe.skipIf((await whyNoService('nginx')) !== undefined)("through the manual
     const seen = [];
     const ending = new AbortController();
     const watching = (async () => {
-      for await (const { value } of kv.watch({ prefix: 'watched/', initial: true, signal: ending.signal }))
+      for await (const { value } of kv.watch({ prefix: 'watched/', initial: true, signal: ending.signal })) {
         seen.push(value);
+      }
     })().catch((error) => ending.signal.aborted || seen.push(error));
-    const [jobs, started] = [queue(await mapAt(url), 'jobs'), []];
+    const jobs = queue(await mapAt(url), 'jobs');
+    const started = [];
     let finish: () => void;
     const finishing = new Promise<void>((resolve) => (finish = resolve));
     const worker = jobs.work(({ value }) => started.push(value) && finishing);

@@ -20,9 +20,9 @@ export function scriptOf(text: string) {
     const { skip, language, code = '', setup, url } = groups;
     const file = /^(?:\/\/|#) ([\w./-]+\.\w+)\n/.exec(code)?.[1];
     if (setup !== undefined) lines.push(setup);
-    else if (file !== undefined)
+    else if (file !== undefined) {
       lines.push(`mkdir -p "$(dirname ${file})"; cat > ${file} <<'END_OF_FILE'\n${code}END_OF_FILE`);
-    else if (url !== undefined || (language === 'sh' && skip === undefined)) {
+    } else if (url !== undefined || (language === 'sh' && skip === undefined)) {
       lines.push(`echo '${blockMark}'`, url === undefined ? code : `curl -fsS -o /dev/null '${url}'`);
       expected.push(code.match(/(?<=# prints: ).*/g) ?? []);
     }

@@ -155,7 +155,8 @@ describe.skipIf(missing !== undefined)('the alerts', () => {
         [],
       ));
 
-    if (label !== 'env')
+    if (label !== 'env') {
       it('name the one that is gone', () => expectInShop(allDown('abc'), ['RaftClusterUnreachable']));
+    }
   });
 });

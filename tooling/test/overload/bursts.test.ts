@@ -1,9 +1,10 @@
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
+import { range } from '../../vitest/lists.ts';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { expectTruthful } from './expectations.ts';
 import { clock } from './time.ts';
-import { atOnce, besideMap, closedLoop, counted, outcomeOf, range, send, startWorld, steady } from './world.ts';
+import { atOnce, besideMap, closedLoop, counted, outcomeOf, send, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({

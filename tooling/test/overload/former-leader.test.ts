@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
+import { range } from '../../vitest/lists.ts';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
-import { atOnce, counted, range, startWorld } from './world.ts';
+import { atOnce, counted, startWorld } from './world.ts';
 
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
   ...(await original()),

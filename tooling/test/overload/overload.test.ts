@@ -70,7 +70,9 @@ describe.each(['node', 'client'])('through a %s, with limitApplyBacklog', (form)
       const target = await targetOf(form, await startWorld({ hasMap: true }), 'b');
       const kv = new KvClient(target);
       const leadership = await elect(kv, 'leader');
-      const [tick, handler, onError] = [vi.fn(), vi.fn(() => elapse(12_000)), vi.fn()];
+      const tick = vi.fn();
+      const handler = vi.fn(() => elapse(12_000));
+      const onError = vi.fn();
       const jobs = queue(kv, 'jobs', { ackWithinMs: 5_000 });
       await jobs.push(1);
       const worker = jobs.work(handler, { onError });

@@ -1,7 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
+import { range } from '../../vitest/lists.ts';
 import { block, after as elapse } from '../../vitest/virtual-clock.ts';
 import { clock } from './time.ts';
-import { atOnce, counted, outcomeOf, range, startWorld, steady } from './world.ts';
+import { atOnce, counted, outcomeOf, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({

@@ -1,7 +1,8 @@
 import { KvClient } from '@raft/kv';
+import { range } from '../../vitest/lists.ts';
 import { seededRandom } from '../../vitest/random.ts';
 import { after, block } from '../../vitest/virtual-clock.ts';
-import { atOnce, besideMap, range, steady } from './world.ts';
+import { atOnce, besideMap, steady } from './world.ts';
 
 const far = { delayMs: 100 };
 const long = { timeoutMs: 60_000 };

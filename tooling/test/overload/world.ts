@@ -1,11 +1,10 @@
 import { onTestFinished } from 'vitest';
 import { localClient } from '../../../packages/client/src/carrier.ts';
 import { MapWithMachines } from '../../../packages/node/src/machines/map-with-machines.ts';
+import { range } from '../../vitest/lists.ts';
 import { after, block, dropTimers } from '../../vitest/virtual-clock.ts';
 import { VirtualCluster } from '../../write-path/cluster.mjs';
 import { clock } from './time.ts';
-
-export const range = (length: number) => Array.from({ length }, (_, i) => i);
 
 /** A command for the state machine beside the map. */
 export const besideMap = (command) => ({ type: 'machine', name: 'slow', data: btoa(JSON.stringify(command)) });

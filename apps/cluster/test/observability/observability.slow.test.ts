@@ -53,8 +53,10 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
   }, 120_000);
 
   test('one trace shows a write through three processes, and one request id is in all their logs, without the value', async () => {
-    const [follower, leader] = [await observed.follower(), await observed.cluster.leader()];
-    const [traceId, spanId] = [randomBytes(16).toString('hex'), randomBytes(8).toString('hex')];
+    const follower = await observed.follower();
+    const leader = await observed.cluster.leader();
+    const traceId = randomBytes(16).toString('hex');
+    const spanId = randomBytes(8).toString('hex');
     const headers = { traceparent: `00-${traceId}-${spanId}-01`, 'x-request-id': `request-${spanId}` };
     const rows = ['a', 'b'].map((key) => ({ key, value: `secret-${spanId}` }));
     await requestJson(`${follower.url}/kv`, { method: 'POST', body: rows, headers });

@@ -112,8 +112,9 @@ function thisBoot(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
 const checksOfStart = ['raft-node', 'quorum', 'transport'];
 
 function isPartOfStart(event: RecordedEvent, before: readonly RecordedEvent[]): boolean {
-  if (event.type !== 'health.degraded' || !event.data.failed.every((name) => checksOfStart.includes(name)))
+  if (event.type !== 'health.degraded' || !event.data.failed.every((name) => checksOfStart.includes(name))) {
     return false;
+  }
   return !thisBoot(before).some(({ type }) => type.startsWith('health.'));
 }
 

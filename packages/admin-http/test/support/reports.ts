@@ -49,8 +49,9 @@ export function reportsOf(voters = 'abc', learners = '') {
       }
     },
     check(members, name, level = 'degraded', message = 'a finding') {
-      for (const id of members)
+      for (const id of members) {
         reports[id].health.checks.push({ name, level, healthy: level !== 'unhealthy', message, nextStep: 'a step' });
+      }
     },
   };
   return cluster;

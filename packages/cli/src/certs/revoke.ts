@@ -37,10 +37,11 @@ async function certificatesOf(target: string, { dir, cert }: Authority, { io }: 
   for (const file of replaced) {
     const old = await readCertificateFile(file);
     if (new X509Certificate(old).verify(publicKey)) found.push(old);
-    else
+    else {
       io.noteLine(
         `${file} is left out, because another authority has issued it. If that is still trusted, revoke it there`,
       );
+    }
   }
   return found;
 }

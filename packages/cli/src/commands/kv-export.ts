@@ -61,8 +61,9 @@ async function write({ kv, node, call }: MapUse, batch: readonly Pair[]): Promis
     { op: 'put', key: byteKey(kv.prefix + key), text, lease: '', previous: false },
     call,
   );
-  if ('failure' in result)
+  if ('failure' in result) {
     throw new RaftError('RAFT_COMMAND_REJECTED', `cannot write ${quotedKey(key)}: ${result.failure}`);
+  }
   return result;
 }
 

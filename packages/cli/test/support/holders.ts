@@ -102,7 +102,8 @@ export class Holder {
 
   /** Node's agent offers the TLS session of its last connection, as browsers do. */
   #addHttp1(name: string, port: number, path: string, body: object): void {
-    const [kept, resuming] = [new Agent({ keepAlive: true, maxSockets: 1 }), new Agent()];
+    const kept = new Agent({ keepAlive: true, maxSockets: 1 });
+    const resuming = new Agent();
     const write = (agent: Agent | false) => async () =>
       (await this.send(port, path, body, agent)).resume().statusCode === 200;
     this.#ways

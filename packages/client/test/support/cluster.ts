@@ -1,6 +1,7 @@
 import { type AdminServer, type AdminServerOptions, adminServer } from '@raft/admin-http';
 import { type Message, RaftNode } from '@raft/core';
 import { vi } from 'vitest';
+import { range } from '../../../../tooling/vitest/lists.ts';
 import { TestCluster } from '../../../../tooling/vitest/test-cluster.ts';
 import { type ConnectOptions, connect, type RemoteNode } from '../../src/index.js';
 import { Journal } from './journal.js';
@@ -20,7 +21,6 @@ export interface Member {
 
 export const until = <T>(check: () => T | Promise<T>): Promise<T> =>
   vi.waitFor(check, { timeout: 20_000, interval: 10 });
-export const range = (count: number, from = 0): number[] => Array.from({ length: count }, (_, i) => from + i);
 export const portOf = ({ server }: Member): number => Number(new URL(server.url).port);
 
 const timing = { heartbeatIntervalMs: 30, electionTimeoutMinMs: 250, electionTimeoutMaxMs: 500 };
@@ -32,7 +32,8 @@ export class Cluster extends TestCluster<Member> {
   static start(size: number, admin: AdminServerOptions = {}, options = {}, backup?: Uint8Array[]): Promise<Cluster> {
     const cluster = new Cluster(async (place) => {
       const { nodeId, transport } = place;
-      const [proxy, journal] = [await TcpProxy.start(), new Journal()];
+      const proxy = await TcpProxy.start();
+      const journal = new Journal();
       const send = transport.send.bind(transport);
       const isCut = (to: string): boolean =>
         cluster.members.some(({ node, isIsolated }) => isIsolated && [nodeId, to].includes(node.nodeId));

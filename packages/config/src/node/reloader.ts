@@ -211,8 +211,9 @@ export class Reloader {
     this.#adopt(next, changes, applied);
     this.#secretWatch?.resume();
     this.#rejected.reloadApplied();
-    for (const { path, message } of warnings)
+    for (const { path, message } of warnings) {
       if (!this.#warned.has(message)) this.#node.logger.warn({ key: path }, message);
+    }
     this.#warned = new Set(warnings.map(({ message }) => message));
     this.#logReload({ applied, restart });
     for (const companion of this.#node.companions) companion.review?.(wanted);

@@ -37,7 +37,8 @@ export function laxPortsWarning(config: ResolvedConfig): string | undefined {
 }
 
 function laxKeys(port: Policy, strict: Policy): (keyof Policy)[] {
-  const [own, other] = [accepted(port), accepted(strict)];
+  const own = accepted(port);
+  const other = accepted(strict);
   const hasOlderVersion = own.hasTls12 && !other.hasTls12;
   const hasMoreCiphers =
     exceeds(own.suites13, other.suites13) || (own.hasTls12 && other.hasTls12 && exceeds(own.suites12, other.suites12));

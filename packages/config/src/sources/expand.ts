@@ -45,8 +45,9 @@ export function expand(text: string, lookUp: Lookup, isSecret = false): Expansio
   } catch (error) {
     if (!(error instanceof Missing)) throw error;
     const { variable, message } = error;
-    if (!isSecret || variable === undefined || isSecretsVariable(variable, `\${${variable}}`, text))
+    if (!isSecret || variable === undefined || isSecretsVariable(variable, `\${${variable}}`, text)) {
       return { missing: message };
+    }
     return { missing: `a value for the environment variable that it names after \${ ${escaping}` };
   }
 }

@@ -20,8 +20,9 @@ describe('a schedule', () => {
   it('has no second tick in an hour that a clock change repeats, wherever the search starts', () => {
     const schedule = new Schedule('30 2 * * *', 'Europe/Berlin', 'job', 0);
     const first = Date.parse('2026-10-25T00:30Z');
-    for (let minutes = 0; minutes < 200; minutes += 13)
+    for (let minutes = 0; minutes < 200; minutes += 13) {
       expect(schedule.latest(first, first + minutes * 60_000)).toBe(first);
+    }
   });
 
   it('finds the latest due tick when the previous one was decades ago', () => {

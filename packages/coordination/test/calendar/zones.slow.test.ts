@@ -3,7 +3,9 @@ import { CronExpressionParser } from 'cron-parser';
 import { expect, it } from 'vitest';
 import { Schedule } from '../../src/calendar/schedule.ts';
 
-const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
+const minuteMs = 60_000;
+const hourMs = 3_600_000;
+const dayMs = 86_400_000;
 
 /** Gives the local time of an instant as if it were UTC. Unlike the schedule, it reads the date and not the offset. */
 function localClock(timeZone) {

@@ -1,9 +1,10 @@
 import { KvStateMachine } from '@raft/kv';
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../src/index.ts';
-import { alone, drain, outcomeOf, quiet, times } from '../support/queues.ts';
+import { alone, drain, outcomeOf, quiet } from '../support/queues.ts';
 
 const prefix = '_coordination/queue/q/';
 
@@ -92,7 +93,8 @@ it('a cluster at version 2 processes jobs and rejects new options, and its worke
   await using _ = jobs.work(handler, { concurrency: 2, ...quiet });
   await jobs.pushMany(['slow', 'fails', 'plain']);
   await other.pushMany([1, 2]);
-  const [held, taken] = [await other.take(), await other.take()];
+  const held = await other.take();
+  const taken = await other.take();
   expect(await taken.extend()).toBe(true);
   expect(await taken.nack({ delayMs: 10 })).toBe(true);
   expect(await drain(other, 1)).toEqual([2]);
@@ -166,8 +168,9 @@ it('a cluster at version 3 processes jobs and rejects newer calls, and its worke
   await jobs.remove(removed);
   expect((await waiting).details.reason).toBe('removed');
   const calls = [jobs.push(1, { id: 'a' }), jobs.cancel('a'), jobs.schedule('a', '@daily', 1), jobs.events().next()];
-  for (const error of await Promise.all(calls.map(outcomeOf)))
+  for (const error of await Promise.all(calls.map(outcomeOf))) {
     expect(error).toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION', message: expect.stringContaining('version 4') });
+  }
 
   await cluster.crash('c');
   await cluster.start('c');

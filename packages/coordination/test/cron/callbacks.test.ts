@@ -12,7 +12,8 @@ const thrower = (value) => () => {
 describe('a job', () => {
   it("can await its own stop(), and two jobs can await each other's stop()", async () => {
     await using cluster = await alone();
-    const [kv, log] = [cluster.kv(), []];
+    const kv = cluster.kv();
+    const log = [];
     const stopping = (name, other) =>
       cron(kv, name, everySecond, () =>
         after(10)
@@ -28,7 +29,9 @@ describe('a job', () => {
 
   it('that hangs is reported by its instance and by the others', async () => {
     await using cluster = await alone();
-    const [kv, errors, started] = [cluster.kv(), [], vi.fn(forever)];
+    const kv = cluster.kv();
+    const errors = [];
+    const started = vi.fn(forever);
     const start = (id) =>
       cron(kv, 'job', everySecond, started, { ttlMs: 2_000, onError: (e) => errors.push([id, e.message]) });
     for (const id of [1, 2]) start(id);
@@ -51,7 +54,8 @@ describe('a job', () => {
     ['fails after it was left behind', () => after(700).then(thrower('late')), 600],
   ])('that %s fails after timeoutMs, and the schedule goes on', async (_, run, endsAfterMs) => {
     await using cluster = await alone();
-    const [errors, started] = [[], vi.fn(run)];
+    const errors = [];
+    const started = vi.fn(run);
     const job = cron(cluster.kv(), 'job', everySecond, started, {
       timeoutMs: 300,
       onError: (e) => errors.push(e.code),
@@ -66,7 +70,8 @@ describe('a job', () => {
 
   it('that still hangs after its lease was revoked is recorded as interrupted, and the same instance starts the next run', async () => {
     await using cluster = await alone();
-    const [kv, started] = [cluster.kv(), vi.fn(forever)];
+    const kv = cluster.kv();
+    const started = vi.fn(forever);
     const job = cron(kv, 'job', everySecond, started, { ttlMs: 1_000, onError() {} });
     await until(() => started.mock.calls.length === 1);
     await kv.revoke((await kv.get(keyOf('running'))).lease);
@@ -82,7 +87,8 @@ describe('a job', () => {
     const unreadable = Object.defineProperty(new Error(), 'message', { get: thrower(1) });
     const values = [undefined, Symbol('no'), Object.create(null), revoked.proxy, unreadable, `x${'😀'.repeat(600)}`];
     const failures = [...values.map(thrower), () => ({ then: thrower(null) }), () => Promise.reject(revoked.proxy)];
-    const [runs, handlers] = [[...failures], [forever, ...failures.slice(1)]];
+    const runs = [...failures];
+    const handlers = [forever, ...failures.slice(1)];
     const warning = vi.spyOn(process, 'emitWarning').mockReturnValue();
     await using job = cron(cluster.kv(), 'job', everySecond, () => runs.shift()?.(), {
       onError: () => handlers.shift()(),
@@ -144,7 +150,8 @@ describe('a schedule', () => {
   it('runs once on one instance after runNow, even while paused, and keeps its scheduled ticks', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
-    const [job] = [await machine.start('@hourly'), await machine.start('@hourly')];
+    const job = await machine.start('@hourly');
+    await machine.start('@hourly');
     await machine.set('01-01T01:00', '01-01T01:10');
     await job.pause();
     await job.runNow();
@@ -183,7 +190,8 @@ describe('a schedule', () => {
 
   it('reads and writes nothing while it waits', async () => {
     await using cluster = await alone();
-    const [machine, node] = [new Machine(cluster, '01-01T00:01'), cluster.nodes.get('a')];
+    const machine = new Machine(cluster, '01-01T00:01');
+    const node = cluster.nodes.get('a');
     await machine.start('@hourly');
     const calls = ['read', 'apply', 'watch'].map((method) => vi.spyOn(node, method));
     await machine.set('01-01T00:20', '01-01T00:59');

@@ -3,7 +3,9 @@ import { drawBelow, seededRandom } from '../../../../tooling/vitest/random.ts';
 import { after } from '../../../../tooling/vitest/virtual-clock.ts';
 import { alone, keyOf, Machine, short } from '../support/calendar.ts';
 
-const [monthly, daily, hourly] = ['0 6 1 * *', '0 6 * * *', '0 * * * *'];
+const monthly = '0 6 1 * *';
+const daily = '0 6 * * *';
+const hourly = '0 * * * *';
 const all = { missed: 'all' };
 const isGrowing = (numbers) => numbers.every((number, i) => i === 0 || number > numbers[i - 1]);
 
@@ -51,7 +53,8 @@ describe('after an earlier release', () => {
 
   it('has run a tick, the tick is never repeated, even if an upgraded instance has a clock that is behind', async () => {
     await using cluster = await alone();
-    const [right, behind] = [new Machine(cluster, '01-02T05:59'), new Machine(cluster, '01-02T05:59')];
+    const right = new Machine(cluster, '01-02T05:59');
+    const behind = new Machine(cluster, '01-02T05:59');
     await behind.start(hourly);
     await right.set('01-02T06:00').then(() => right.actAsRelease(hourly));
     await behind.set('01-02T06:00', '01-01T06:30', '01-01T07:00');
@@ -113,7 +116,8 @@ describe('a clock', () => {
 
   it('that is a day behind makes its instance run no tick and report an error, while another instance runs normally', async () => {
     await using cluster = await alone();
-    const [right, behind] = [new Machine(cluster, '01-02T05:30'), new Machine(cluster, '01-01T05:30')];
+    const right = new Machine(cluster, '01-02T05:30');
+    const behind = new Machine(cluster, '01-01T05:30');
     await right.start(hourly);
     await behind.start(hourly);
     await behind.set('01-01T05:40', '01-01T06:00');
@@ -138,8 +142,9 @@ describe('a clock', () => {
       await using cluster = await alone();
       const machines = [new Machine(cluster, '01-02T00:30'), new Machine(cluster, '01-02T00:30')];
       const runs = [];
-      for (const [i, machine] of machines.entries())
+      for (const [i, machine] of machines.entries()) {
         await machine.start(hourly, { missed: ['skip', 'once', 'all'][(seed + i) % 3] }, (run) => runs.push(run));
+      }
       const random = seededRandom(seed);
       for (let round = 0; round < 12; round++) {
         const date = short(Date.UTC(2027, 0, 1, 16 + drawBelow(random, 20)));

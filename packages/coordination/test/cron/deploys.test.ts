@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { alone, Machine } from '../support/calendar.ts';
 
-const [monthly, hourly] = ['0 6 1 * *', '0 * * * *'];
+const monthly = '0 6 1 * *';
+const hourly = '0 * * * *';
 const all = { missed: 'all' };
 
 describe('a changed schedule', () => {

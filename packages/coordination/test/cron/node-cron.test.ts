@@ -5,7 +5,8 @@ import { nodeCronCoordinator } from '../../src/index.ts';
 
 it('node-cron runs each tick of a distributed task on one of three instances', async () => {
   await using cluster = await KvCluster.start(undefined, { clock: undefined });
-  const [runs, skips] = [[], []];
+  const runs = [];
+  const skips = [];
   const tasks = cluster.ids.map((id) => {
     const options = { name: 'report', distributed: true, runCoordinator: nodeCronCoordinator(cluster.kv(id)) };
     const task = cron.schedule('* * * * * *', ({ date }) => runs.push(+date), options);

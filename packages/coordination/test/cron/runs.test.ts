@@ -11,7 +11,8 @@ describe('cron', () => {
   async function minutesAfterPause(lateMs, options) {
     await using cluster = await alone();
     await toFullMinute();
-    const [start, minutes] = [clock.wallNow(), []];
+    const start = clock.wallNow();
+    const minutes = [];
     const run = () =>
       cron(cluster.kv(), 'it', everyMinute, ({ tick }) => minutes.push((tick - start) / 60_000), options);
     const first = run();
@@ -39,7 +40,10 @@ describe('cron', () => {
   it("with missed: 'once' runs only the latest of unevenly spaced missed ticks, and stops without an error when its node crashes", async () => {
     await using cluster = await alone();
     await toFullMinute();
-    const [kv, start, seconds, onError] = [cluster.kv(), clock.wallNow(), [], vi.fn()];
+    const kv = cluster.kv();
+    const start = clock.wallNow();
+    const seconds = [];
+    const onError = vi.fn();
     await kv.set('_coordination/cron/it/tick', start);
     await after(50_000);
     const run = ({ tick }) => seconds.push((tick - start) / 1_000);
@@ -66,7 +70,9 @@ describe('cron', () => {
 
   it('on stop() aborts the current run, waits for the run to end, and records its failure without calling onError', async () => {
     await using cluster = await alone();
-    const [kv, onError, signals] = [cluster.kv(), vi.fn(), []];
+    const kv = cluster.kv();
+    const onError = vi.fn();
+    const signals = [];
     const run = async ({ signal }) => {
       await until(() => signal.aborted, { step: () => after(signals.push(signal) && 100) });
       throw 'x'.repeat(2_000);
@@ -91,7 +97,8 @@ describe('cron', () => {
 
   it('does not let a run that has lost its lease end the next run or overwrite its record', async () => {
     await using cluster = await alone();
-    const [kv, finishes] = [cluster.kv(), []];
+    const kv = cluster.kv();
+    const finishes = [];
     const jobs = [1, 2].map(() =>
       cron(kv, 'it', '* * * * * *', () => new Promise((resolve) => finishes.push(resolve))),
     );
@@ -106,10 +113,13 @@ describe('cron', () => {
 
   it('reports a persistent cluster error once, never reports a transient error, and continues even if onError throws', async () => {
     await using cluster = await alone();
-    const [kv, reported, ticks] = [cluster.kv(), [], []];
+    const kv = cluster.kv();
+    const reported = [];
+    const ticks = [];
     const revision = vi.spyOn(kv, 'revision');
-    for (const code of ['NOT_STARTED', 'COMPACTED', 'NO_LEADER', 'NO_LEADER', 'TIMEOUT'])
+    for (const code of ['NOT_STARTED', 'COMPACTED', 'NO_LEADER', 'NO_LEADER', 'TIMEOUT']) {
       revision.mockRejectedValueOnce(failure(`RAFT_${code}`));
+    }
     const warning = vi.spyOn(process, 'emitWarning').mockReturnValue();
     const onError = ({ code }) => expect.unreachable(reported.push(code));
     await using _ = cron(kv, 'it', '* * * * * *', () => ticks.push(1), { onError });

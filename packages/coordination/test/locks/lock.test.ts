@@ -173,7 +173,8 @@ describe('a semaphore', () => {
     await using cluster = await KvCluster.start(['a']);
     const acquire = (permits = 2) => semaphore(cluster.kv(), 'pool', { permits });
     const [first, second] = await Promise.all([acquire(), acquire()]);
-    const [third, fourth] = [acquire(), acquire()];
+    const third = acquire();
+    const fourth = acquire();
     await expect(acquire(5)).rejects.toThrow('in use with 2 permits, not 5');
     await second.release();
     await (await third).release();

@@ -52,7 +52,9 @@ export async function problemsOfSeed(seed, steps) {
   const random = seededRandom(seed);
   const pick = (items) => items[drawBelow(random, items.length)];
   const permits = pick([17, 18, 25]);
-  const [holders, waiters, problems] = [new Set(), new Set(), []];
+  const holders = new Set();
+  const waiters = new Set();
+  const problems = [];
   const prefix = '_coordination/semaphore/pool/';
   const compacting = (result) => {
     if ('done' in result && random() < 0.02) throw new RaftError('RAFT_COMPACTED', 'the history is gone');

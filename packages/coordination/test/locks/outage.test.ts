@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
-import { times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { after, clock } from '../../../../tooling/vitest/virtual-clock.ts';
 import { cron, elect, lock, queue, readWriteLock, semaphore, tryLock } from '../../src/index.ts';
 import { failure, outcomeOf, ttlsOf } from '../support/helpers.ts';
@@ -148,8 +148,9 @@ it.each([
   const { signal } = controller;
   const calls = times(40, (i) => outcomeOf(call(kv, 'name', i % 2 === 0 ? { signal } : {})));
   for (const delayMs of [50, 500, 0]) {
-    for (const shared of [signal, kv.holdings.stopping])
+    for (const shared of [signal, kv.holdings.stopping]) {
       expect(getEventListeners(shared, 'abort').length).toBeLessThan(5);
+    }
     await after(delayMs);
   }
   controller.abort();

@@ -28,7 +28,8 @@ describe('the permits of a semaphore', () => {
 
   it('admit a slow caller even if the other holders change during each of its requests', async () => {
     await using cluster = await KvCluster.start(['a']);
-    const [fast, slow] = [cluster.kv(), cluster.kv()];
+    const fast = cluster.kv();
+    const slow = cluster.kv();
     let held = await semaphore(fast, 'pool', { permits: 2 });
     const txn = vi.spyOn(slow.commands, 'leasedTxn').mockImplementation(async (...call) => {
       const previous = held;
@@ -43,7 +44,8 @@ describe('the permits of a semaphore', () => {
 
   it('are checked again if the semaphore changes hands between two calls of a contender', async () => {
     await using cluster = await KvCluster.start(['a']);
-    const [kv, late] = [cluster.kv(), cluster.kv()];
+    const kv = cluster.kv();
+    const late = cluster.kv();
     for (const join of [() => semaphore(kv, 'pool', { permits: 2 }), () => joinAsRelease(kv, 2)]) {
       await join();
       vi.spyOn(late.commands, 'leasedTxn').mockImplementationOnce(async (...call) => {
@@ -72,7 +74,9 @@ describe('the permits of a semaphore', () => {
     tags: ['variant'],
   }, async () => {
     await using cluster = await KvCluster.start();
-    const [holders, used, violations] = [[], new Set(), []];
+    const holders = [];
+    const used = new Set();
+    const violations = [];
     const contend = async (permits, i) => {
       for (let round = 0; round < 12; round++) {
         await after((i * 7 + round * 13) % 40);

@@ -1,13 +1,15 @@
 import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { cron, queue } from '../../src/index.ts';
-import { alone, quiet, times, untilAborted } from '../support/queues.ts';
+import { alone, quiet, untilAborted } from '../support/queues.ts';
 
 /** A client whose handlers can `compute`. `stalls` has the time that they took in each iteration of the event loop. */
 function busyClient({ cluster }) {
   const stalls = [];
-  let [totalMs, stallMs] = [0, 0];
+  let totalMs = 0;
+  let stallMs = 0;
   const own = {
     now: () => clock.now() + totalMs,
     wallNow: () => clock.wallNow(),
@@ -15,11 +17,12 @@ function busyClient({ cluster }) {
     defer: (callback) => clock.defer(callback),
   };
   const compute = (ms) => {
-    if (stallMs === 0)
+    if (stallMs === 0) {
       clock.defer(() => {
         stalls.push(stallMs);
         stallMs = 0;
       });
+    }
     totalMs += ms;
     stallMs += ms;
   };

@@ -1,12 +1,13 @@
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { hasAllRounds } from '../../../../tooling/vitest/rounds.ts';
 import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { Tree } from '../../../kv/src/tree/tree.ts';
 import { TreeView } from '../../../kv/src/tree/view.ts';
 import { queue } from '../../src/index.ts';
-import { alone, quiet, times } from '../support/queues.ts';
+import { alone, quiet } from '../support/queues.ts';
 
 const effect = { then: [{ type: 'increment', key: 'n' }] };
 
@@ -33,7 +34,8 @@ describe.each(Object.keys(styles))('workers that use %s', (style) => {
       for (let i = 0; i < count; i++) {
         styles[style](queue(cluster.kv(cluster.ids[i % 3]), 'q'), () => ++done, stop.signal).catch(() => {});
       }
-      const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'q')];
+      const kv = cluster.kv();
+      const jobs = queue(cluster.kv(), 'q');
       const entriesOf = async (work) => {
         const before = await kv.revision();
         await work();
@@ -57,10 +59,11 @@ describe.each(Object.keys(styles))('workers that use %s', (style) => {
 it('a job reaches a live worker within three seconds, on its first attempt, although 200 crashed workers were waiting ahead', async () => {
   await using cluster = await KvCluster.start();
   const [dying, other] = cluster.followers;
-  for (let i = 0; i < 200; i++)
+  for (let i = 0; i < 200; i++) {
     queue(cluster.kv(dying), 'q')
       .take()
       .catch(() => {});
+  }
   await after(100);
   await cluster.crash(dying);
   const jobs = queue(cluster.kv(other), 'q', { attempts: 1 });

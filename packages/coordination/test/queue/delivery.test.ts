@@ -8,7 +8,8 @@ import { failure, outcomeOf } from '../support/helpers.ts';
 describe('a queue', () => {
   it('keeps only the record of an acknowledged job, and does not deliver the job again to a slow worker', async () => {
     await using cluster = await alone();
-    const [kv, slow] = [cluster.kv(), cluster.kv()];
+    const kv = cluster.kv();
+    const slow = cluster.kv();
     slow.txn = (...args) => after(10).then(() => kv.txn(...args));
     const id = await queue(kv, 'it').push(1);
     const late = outcomeOf(queue(slow, 'it').take({ timeoutMs: 100 }));
@@ -34,7 +35,8 @@ describe('a queue', () => {
     await using cluster = await alone();
     const jobs = queue(cluster.kv(), 'it');
     await jobs.push(1);
-    const [first, second] = [await jobs.take(), jobs.take({ timeoutMs: 1_000 })];
+    const first = await jobs.take();
+    const second = jobs.take({ timeoutMs: 1_000 });
     await after(10);
     await Promise.all([first.extend(), jobs.push(2)]);
     expect((await second).value).toBe(2);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { after } from '../../../../tooling/vitest/virtual-clock.ts';
-import { alone, outcomeOf, quiet, times } from '../support/queues.ts';
+import { alone, outcomeOf, quiet } from '../support/queues.ts';
 
 const lowest = { maxKeysVisited: 100, maxBytesTouched: 64 * 1024 };
 

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
 import { drawBelow, seededRandom } from '../../../../tooling/vitest/random.ts';
 import { hasAllRounds } from '../../../../tooling/vitest/rounds.ts';
 import { queue } from '../../src/index.ts';
-import { reasonOf, times } from '../support/queues.ts';
+import { reasonOf } from '../support/queues.ts';
 import { QueueModel } from './model.ts';
 
 const states = ['waiting', 'delayed', 'active', 'dead', 'completed'];
@@ -35,7 +36,8 @@ function callsOf(map, jobs, model, { pick, maybe }) {
     expect(id).toBe(model.push(options, id));
   };
   const claim = async () => {
-    const [count, stalled] = [pick(1, 3), pick(undefined, 'pass', 'one', 'stop', 'alone')];
+    const count = pick(1, 3);
+    const stalled = pick(undefined, 'pass', 'one', 'stop', 'alone');
     const { results, index: token } = await send({
       action: 'claim',
       count,
@@ -72,8 +74,9 @@ function callsOf(map, jobs, model, { pick, maybe }) {
     else if (call === 'remove') {
       const keepsRecord = job?.state === 'completed' && id.length === 16;
       expect(await jobs.remove(id)).toBe(!keepsRecord && model.remove(job));
-    } else if (!isUnfinished)
+    } else if (!isUnfinished) {
       expect((await reasonOf(jobs.finished(id))) === undefined).toBe(job?.state === 'completed');
+    }
   };
   const operations = [
     async () => expect(await jobs.retryAll()).toBe(model.in('dead').filter((job) => model.retry(job)).length),
@@ -125,8 +128,9 @@ it.each(times(hasAllRounds ? 12 : 3, (i) => i + 1))(
       const listed = (await Promise.all(states.map((state) => jobs.list(state, { limit: 1_000 })))).flatMap(
         (page) => page.jobs,
       );
-      if (model.scheduled && time % 1_000 === 0)
+      if (model.scheduled && time % 1_000 === 0) {
         model.push(model.scheduled, listed.find(({ schedule }) => schedule?.tick === time)?.id);
+      }
       expect(listed.map(summaryOf).sort()).toEqual(
         model
           .in(...states)

@@ -142,7 +142,7 @@ export class QueueModel {
   }
 
   retry(job) {
-    if (job?.state === 'dead' && !this.twinOf(job))
+    if (job?.state === 'dead' && !this.twinOf(job)) {
       Object.assign(job, {
         failures: 0,
         stalls: 0,
@@ -152,7 +152,7 @@ export class QueueModel {
         isSuspect: false,
         behind: undefined,
       });
-    else if (job?.state !== 'delayed') return false;
+    } else if (job?.state !== 'delayed') return false;
     job.state = 'waiting';
     return true;
   }

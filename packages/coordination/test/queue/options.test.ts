@@ -19,8 +19,9 @@ it.each(Object.entries(calls))('%s names itself in the error for a wrong option'
 it('every call is aborted by its signal', async () => {
   await using one = await alone();
   const signal = AbortSignal.abort('enough');
-  for (const [name, args] of Object.entries(calls))
+  for (const [name, args] of Object.entries(calls)) {
     await expect(one.jobs[name](...args, { signal }), name).rejects.toBe('enough');
+  }
 });
 
 it('removeAll rejects an age that is passed in place of its options', async () => {

@@ -1,10 +1,11 @@
 import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
 import { after, clock } from '../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../src/index.ts';
-import { alone, never, outcomeOf, times } from '../support/queues.ts';
+import { alone, never, outcomeOf } from '../support/queues.ts';
 
 const valuesOf = async (jobs) => (await jobs.list('waiting', { limit: 1_000 })).jobs.map(({ value }) => value);
 
@@ -35,7 +36,8 @@ it('duplicates in one batch get the id of the first', async () => {
 
 it('a push keeps the value that it was called with', async () => {
   const jobs = queue(new LoneMap().kv, 'q');
-  const [object, bytes] = [{ n: 0 }, Buffer.from([0])];
+  const object = { n: 0 };
+  const bytes = Buffer.from([0]);
   await Promise.all(
     times(3, (n) => {
       object.n = bytes[0] = n;
@@ -139,7 +141,8 @@ it("one push's signal does not affect the others", async () => {
 
 it('each push has its own entry while the cluster is at version 4', async () => {
   const map = new LoneMap({ version: 4 });
-  const [jobs, { index }] = [queue(map.kv, 'q'), map];
+  const jobs = queue(map.kv, 'q');
+  const { index } = map;
   await Promise.all(times(5, (i) => jobs.push(i)));
   expect(map.index).toBe(index + 5);
 });

@@ -23,7 +23,8 @@ const failingOnce = (error) => vi.fn().mockRejectedValueOnce(error);
 describe('a worker', () => {
   it.each(['claim', 'ack'])('repeats its %s after a transient error, without a report', async (action) => {
     await using one = await alone();
-    const [id, onError] = [await one.jobs.push(1), vi.fn()];
+    const id = await one.jobs.push(1);
+    const onError = vi.fn();
     await using _ = disturbed(one, action, failingOnce(noLeader)).work(({ attempt }) => attempt, { onError });
     expect(await one.jobs.finished(id, { timeoutMs: 400 })).toBe(1);
     expect(onError).not.toHaveBeenCalled();
@@ -31,7 +32,8 @@ describe('a worker', () => {
 
   it('reports a lasting error, and continues after a pause', async () => {
     await using one = await alone();
-    const [id, onError] = [await one.jobs.push(1), vi.fn()];
+    const id = await one.jobs.push(1);
+    const onError = vi.fn();
     await using _ = disturbed(one, 'claim', failingOnce(rejected)).work(() => 'done', { onError });
     await after(400);
     expect(onError.mock.calls).toEqual([[rejected, undefined]]);
@@ -41,7 +43,8 @@ describe('a worker', () => {
 
   it('ends when its connection is closed, and reports that once', async () => {
     await using one = await alone();
-    const [closed, onError] = [new RaftError('RAFT_STOPPED', 'closed'), vi.fn()];
+    const closed = new RaftError('RAFT_STOPPED', 'closed');
+    const onError = vi.fn();
     disturbed(one, 'claim', () => Promise.reject(closed)).work(never, { onError });
     await after(5_000);
     expect(onError.mock.calls).toEqual([[closed, undefined]]);
@@ -73,7 +76,8 @@ describe('a worker', () => {
 
   it('whose acknowledgement is rejected reports the error to onError, and lets its claim on the job expire', async () => {
     await using one = await alone({ attempts: 1 });
-    const [id, onError] = [await one.jobs.push(1), vi.fn()];
+    const id = await one.jobs.push(1);
+    const onError = vi.fn();
     await using _ = disturbed(one, 'ack', () => Promise.reject(rejected)).work(() => {}, { onError });
     expect(await reasonOf(one.jobs.finished(id))).toBe('dead');
     expect(onError.mock.calls).toMatchObject([[rejected, { id }]]);
@@ -139,7 +143,8 @@ it("a job that is interrupted by a node's stop returns to waiting and counts no 
 
 it('progress that cannot be written is reported, and does not fail the job', async () => {
   await using one = await alone();
-  const [id, onError] = [await one.jobs.push(1), vi.fn()];
+  const id = await one.jobs.push(1);
+  const onError = vi.fn();
   await using _ = disturbed(one, 'progress', failingOnce(rejected)).work((job) => job.progress(1), { onError });
   expect(await one.jobs.finished(id)).toBe(false);
   expect(onError.mock.calls).toMatchObject([[rejected, { id }]]);

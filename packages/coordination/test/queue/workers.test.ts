@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { after } from '../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../src/index.ts';
-import { alone, drain, quiet, times, untilAborted } from '../support/queues.ts';
+import { alone, drain, quiet, untilAborted } from '../support/queues.ts';
 
 it.each([
   ['one write', (jobs) => jobs.pushMany(times(8, (i) => i)), 2],

@@ -108,9 +108,13 @@ directOnly('the shorter tests cover the carriers')(
   { tags: ['variant'] },
   async () => {
     await using cluster = await alone();
-    const [kv, limit, windowMs, allowed] = [cluster.kv(), 3_000, 6_400, []];
+    const kv = cluster.kv();
+    const limit = 3_000;
+    const windowMs = 6_400;
+    const allowed = [];
     const usedIn = (ms) => allowed.reduce((sum, [at, cost]) => sum + (at > clock.now() - ms ? cost : 0), 0);
-    let [rejections, longest] = [0, 0];
+    let rejections = 0;
+    let longest = 0;
     for (let i = 0; i < 180; i++, await after((i * 7) % 40)) {
       const options = { limit, windowMs, cost: 1 + ((i * 37) % 70) };
       const { retryAfterMs } = await rateLimit(kv, 'ann', options);

@@ -19,7 +19,8 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
 
   it('count the calls of current clients and of clients of an earlier release against the same limit', async () => {
     await using cluster = await start(['a']);
-    const [kv, options] = [cluster.kv(), { limit: 3, windowMs: 1_000 }];
+    const kv = cluster.kv();
+    const options = { limit: 3, windowMs: 1_000 };
     await callAsRelease(kv, options);
     await after(400);
     expect((await rateLimit(kv, 'ann', options)).remaining).toBe(1);
@@ -32,15 +33,17 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
     await using cluster = await start(['a']);
     const kv = cluster.kv();
     await allowedOf(kv, 9, { limit: 9, windowMs: 60_000 });
-    for (const sequence of ['0999999999999999', '1000000000000000'])
+    for (const sequence of ['0999999999999999', '1000000000000000']) {
       await kv.set(`_coordination/rate/ann/${sequence}`, 1);
+    }
     expect(await allowedOf(kv, 9, { limit: 5, windowMs: 1_000 })).toBe(3);
   });
 
-  if (version === 2)
+  if (version === 2) {
     it('reject a call if a client of an earlier release uses up the limit while that call is in progress', async () => {
       await using cluster = await start(['a']);
-      const [kv, late] = [cluster.kv(), cluster.kv()];
+      const kv = cluster.kv();
+      const late = cluster.kv();
       await allowedOf(kv, 2, { limit: 2, windowMs: 60_000 });
       vi.spyOn(late, 'txn').mockImplementationOnce(async (...call) => {
         const outcome = await kv.txn(...call);
@@ -49,6 +52,7 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
       });
       expect(await allowedOf(late, 1, { limit: 1, windowMs: 1_000 })).toBe(0);
     });
+  }
 
   it('count their calls separately if their windows or limits differ', { tags: ['variant'] }, async () => {
     await using cluster = await start(['a', 'b', 'c']);

@@ -26,7 +26,6 @@ export async function drain(jobs, count) {
 export const quiet = { onError() {} };
 export const never = () => new Promise(() => {});
 export const outcomeOf = (call) => call.catch((error) => error);
-export const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 export const reasonOf = (call) => call.catch(({ details }) => details.reason);
 
 /** A handler that gives up when its signal aborts. */

@@ -332,8 +332,9 @@ function isStaleTermDetails(details: Details): details is Details & StaleTermDet
 
 function noQuorumMessage({ required, available, missing }: NoQuorumDetails): string {
   // A node that is not running knows no voters either.
-  if (required === 0)
+  if (required === 0) {
     return 'there is no quorum: this node is not running, or has no cluster yet; its health says which, and what to do';
+  }
   if (missing === null) {
     return `this node has no contact with a leader, so it cannot confirm a quorum of ${required} voters; check its network and peers`;
   }

@@ -26,7 +26,6 @@ export class Tombstones {
 
   constructor(generations: readonly Iterable<Tombstone>[] = [[], []]) {
     for (const generation of generations) this.addGeneration(new Map(generation));
-    this.keptUntil = [];
   }
 
   /** Captures the tombstones of each generation. To make a copy, pass them to the constructor, and set `keptUntil`. */

@@ -9,8 +9,9 @@ async function storeOf(...keys: readonly SnapshotKey[]): Promise<SnapshotStore> 
   const storage = memoryStorage();
   await storage.open();
   const store = new SnapshotStore(storage);
-  for (const key of keys)
+  for (const key of keys) {
     for (const [at, text] of ['one', 'two'].entries()) await store.putChunk(key, 3 * at, Buffer.from(text));
+  }
   return store;
 }
 
@@ -40,8 +41,9 @@ it('after a crash, the chunks of all snapshots but the latest are removed', asyn
   const kept = keys[1]!;
   await store.removeOthers(stored(kept));
   expect(await textOf(store, stored(kept))).toBe('onetwo');
-  for (const key of [keys[0]!, keys[2]!, received])
+  for (const key of [keys[0]!, keys[2]!, received]) {
     await expect(textOf(store, stored(key))).rejects.toMatchObject(damage);
+  }
 });
 
 it('a reader fetches small chunks together, and each once, however its caller divides them', async () => {

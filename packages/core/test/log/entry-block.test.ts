@@ -35,7 +35,8 @@ describe('a block of entries', () => {
   it('gives the same bytes for the same entries', () => {
     fc.assert(
       fc.property(batches, (batch) => {
-        const [one, two] = [EntryBlock.encode(3, 2, times, batch), EntryBlock.encode(3, 2, times, batch)];
+        const one = EntryBlock.encode(3, 2, times, batch);
+        const two = EntryBlock.encode(3, 2, times, batch);
         expect(one.bytes.equals(two.bytes)).toBe(true);
       }),
     );
@@ -160,8 +161,9 @@ describe('corruption', () => {
       fc.property(fc.uint8Array({ maxLength: 120 }), (noise) => {
         const sealed = Buffer.concat([Buffer.alloc(4), Buffer.from([1, 0, 0, 0]), Buffer.from(noise)]);
         const error = corrupt(resealed(sealed));
-        if (error !== undefined)
+        if (error !== undefined) {
           expect(error).toMatchObject({ code: expect.stringMatching(/^RAFT_(STORAGE_CORRUPT|UNSUPPORTED_VERSION)$/) });
+        }
       }),
       { numRuns: 500 },
     );

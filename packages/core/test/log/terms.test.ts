@@ -93,8 +93,9 @@ function compare(terms: TermIndex, model: Model): void {
   expect(terms.start).toEqual(model.start);
   for (let index = model.start.index - 1; index <= model.last + 2; index++) {
     expect(terms.termAt(index)).toBe(model.termAt(index));
-    if (index > model.start.index && index <= model.last)
+    if (index > model.start.index && index <= model.last) {
       expect(terms.endOfTermAt(index)).toBe(model.endOfTermAt(index));
+    }
     for (const term of new Set([0, ...model.terms, 99])) {
       expect(terms.lastAtMost(index, term)).toEqual(model.lastAtMost(index, term));
     }

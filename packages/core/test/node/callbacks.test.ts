@@ -19,7 +19,8 @@ describe("a health check's result always has a level and text", () => {
     [{ level: 'degraded', message: 5n, nextStep: cycle }, 'degraded'],
   ])('%o is %s, also in a report to another member', async (result, level) => {
     await using cluster = await TestCluster.start(['a', 'b']);
-    const [node, other] = [await cluster.leader(), await cluster.follower()];
+    const node = await cluster.leader();
+    const other = await cluster.follower();
     await node.healthCheck();
     node.addHealthCheck('database', async () => result);
     await node.healthCheck();
@@ -86,7 +87,8 @@ describe('a state machine may', () => {
 describe('a call uses what its arguments held at the call', () => {
   it('in a session that is not open yet', async () => {
     await using cluster = await TestCluster.start(['a']);
-    const [session, command] = [cluster.node('a').session(), { add: 0 }];
+    const session = cluster.node('a').session();
+    const command = { add: 0 };
     const results = await Promise.all([1, 2, 3].map((add) => session.apply(Object.assign(command, { add }))));
     expect(results.map(({ value }) => value)).toEqual([1, 3, 6]);
   });

@@ -54,11 +54,12 @@ describe('bad input is rejected at once', () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const startedAt = clock.now();
-    for (const call of [node.waitFor(Number.NaN), node.read('total', { minIndex: -1 }), node.readLog({ limit: 0 })])
+    for (const call of [node.waitFor(Number.NaN), node.read('total', { minIndex: -1 }), node.readLog({ limit: 0 })]) {
       await expect(call).rejects.toMatchObject({
         code: 'RAFT_VALIDATION',
         details: { problems: [expect.any(String)] },
       });
+    }
     const session = 'x' as unknown as { id: string; sequence: number };
     await expect(node.apply({ add: 1 }, { session })).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
     await expect(node.read('total', { timeoutMs: Number.NaN })).rejects.toMatchObject({

@@ -12,7 +12,8 @@ async function start() {
     },
     query: () => state.total,
     *queryInSlices(slices) {
-      const [seen, self] = [state.total, {}];
+      const seen = state.total;
+      const self = {};
       for (let i = 1; i < slices; i++) {
         yield;
         state.mostRunning = Math.max(state.mostRunning, state.running.add(self).size);

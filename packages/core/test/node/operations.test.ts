@@ -53,9 +53,9 @@ describe('addresses', () => {
 
   it.each(['first start', 'restart'])('that nobody can dial are not stored (%s)', async (when) => {
     await using cluster = new TestCluster(ids);
-    if (when === 'restart')
+    if (when === 'restart') {
       await (await Promise.all(ids.map((id) => cluster.start(id))))[0].barrier().then(() => cluster.node('a').stop());
-    else await Promise.all([cluster.start('b'), cluster.start('c')]);
+    } else await Promise.all([cluster.start('b'), cluster.start('c')]);
     const node = await cluster.start('a', { peers: peersAt([7, 99, 100]) });
     await node.apply({ add: 1 });
     await after(5_000);

@@ -51,8 +51,9 @@ const isOwn = (error) => error === null || /^a (getter|callback) /.test(error?.m
 it('every method with an argument is among the valid calls', () => {
   const methods = [];
   for (let owner = RaftNode.prototype; owner !== Object.prototype; owner = Object.getPrototypeOf(owner)) {
-    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner)))
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
       if (typeof value === 'function' && !/^[^(]*\(\)/.test(String(value))) methods.push(name);
+    }
   }
   const testedBelow = ['constructor', 'stop'];
   const notForUsers = [
@@ -120,8 +121,9 @@ describe.each([
           await then?.(result, node, cluster);
         });
         if (end === 'late') expect(mayWaitLong(given), 'the call has not ended').toBe(true);
-        else if (end !== undefined && !isOwn(end) && !(end instanceof RaftError && end.code !== 'RAFT_INTERNAL'))
+        else if (end !== undefined && !isOwn(end) && !(end instanceof RaftError && end.code !== 'RAFT_INTERNAL')) {
           throw end;
+        }
         // A failed call must not leave a timer behind that fails later.
         if (node.leader === null) await after(timeoutMs);
         expect(failuresOf(cluster)).toEqual([]);
@@ -145,7 +147,8 @@ describe('a cluster writes, compacts and catches up from a snapshot', { tags: ['
     ['are beyond the safe integers', { ...having(others, () => 1e30), maxMemoryBytes: 1e31, snapshotChunkBytes: 20 }],
   ])('if the numbers of its options %s', async (_, odd) => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { ...odd, trailingLogs: 0, trailingBytes: 0 });
-    const [leader, late] = [await cluster.leader(), await cluster.follower()];
+    const leader = await cluster.leader();
+    const late = await cluster.follower();
     await late.stop();
     const session = leader.session();
     await Promise.all([1, 2, 3].map((add) => session.apply({ add })));

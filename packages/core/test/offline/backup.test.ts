@@ -17,7 +17,8 @@ async function backupOf(total: number): Promise<Buffer[]> {
 describe('a backup', () => {
   it('does not reuse a snapshot that began before the last acknowledged write', async () => {
     await using cluster = await TestCluster.start(['a']);
-    const [node, machine] = [await cluster.leader(), cluster.machine('a')];
+    const node = await cluster.leader();
+    const machine = cluster.machine('a');
     await node.apply({ add: 1 });
     const { snapshot } = machine;
     let hasBegun = false;

@@ -5,7 +5,8 @@ import { addressOf, TestCluster } from '../node/support/cluster.js';
 it('an initial member that missed the result of the bootstrap learns it from a restarted peer, without the proposer', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c']);
   const transport = memoryTransport({ network: cluster.network, port: addressOf('c').port });
-  const [send, start] = [transport.send.bind(transport), transport.start.bind(transport)];
+  const send = transport.send.bind(transport);
+  const start = transport.start.bind(transport);
   let hasAccepted = false;
   transport.send = (to, message) => {
     hasAccepted ||= to === 'a' && message.type === 'formation' && message.state === 'accepted';

@@ -95,8 +95,9 @@ it('the modules of the map import only from lower layers', () => {
   const partOf = (file) => {
     if (/(^|\/)(index|internal|frozen)\.ts$/.test(file)) return 'entry points';
     // The types of a feature's commands are in its folder, but do not import the rest of the feature.
-    if (/(?<!transact\/)(types|protocol|rate\/command|queue\/version|queue\/job-options)\.ts$/.test(file))
+    if (/(?<!transact\/)(types|protocol|rate\/command|queue\/version|queue\/job-options)\.ts$/.test(file)) {
       return 'messages';
+    }
     return file.includes('/') ? posix.dirname(file).replace(/^client\/.*/, 'client') : file;
   };
   expectLayers('kv', rows, partOf);

@@ -26,8 +26,9 @@ it.each([
 ])('a container with a reservation of 256 MiB may use %s', (_, group, given, limit) => {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(256 * MiB);
   const files = new Map([['/proc/self/cgroup', '5:cpu:/\n4:memory:/task/app\n']]);
-  for (const [name, text] of Object.entries({ ...given, soft_limit_in_bytes: 256 * MiB }))
+  for (const [name, text] of Object.entries({ ...given, soft_limit_in_bytes: 256 * MiB })) {
     files.set(`/sys/fs/cgroup/memory${group}memory.${name}`, `${text}\n`);
+  }
   expect(memoryLimitBytes((path) => files.get(path) ?? '')).toBe(limit * MiB);
 });
 

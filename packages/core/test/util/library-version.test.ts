@@ -6,7 +6,8 @@ import { checkLibrary } from '../../src/util/library-version.js';
 
 /** Checks a library of this version twice, and returns the warnings. */
 function warningsFor(version: string): unknown[] {
-  const [project, name] = [newFolder(), `library-${version}`];
+  const project = newFolder();
+  const name = `library-${version}`;
   mkdirSync(join(project, 'node_modules', name), { recursive: true });
   writeFileSync(join(project, 'node_modules', name, 'package.json'), JSON.stringify({ version, exports: {} }));
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});

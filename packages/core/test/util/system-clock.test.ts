@@ -31,7 +31,8 @@ describe.each([
 ])('with the fake timers of %s', (_, enable, advance) => {
   it('a timer fires at its fake time, unless it was cancelled', () => {
     enable();
-    const [start, fired] = [systemClock.now(), []];
+    const start = systemClock.now();
+    const fired = [];
     systemClock.setTimer(() => fired.push(systemClock.now() - start), 60_000);
     systemClock.setTimer(() => fired.push('cancelled'), 10).cancel();
     advance(59_999);

@@ -57,8 +57,9 @@ export class JsonSplitter {
   #keep(bytes: Buffer): void {
     this.#chunks.push(bytes);
     this.bufferedBytes += bytes.length;
-    if (this.bufferedBytes > this.#maxBytes)
+    if (this.bufferedBytes > this.#maxBytes) {
       throw messageTooLarge(this.bufferedBytes, this.#maxBytes, this.#maxMessageBytes);
+    }
     if (this.#items > maxItems) throw etcdError('tooManyOperations');
   }
 }

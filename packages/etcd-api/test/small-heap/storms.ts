@@ -3,9 +3,9 @@ import { connect as connectHttp2 } from 'node:http2';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@raft/client';
 import { KvClient } from '@raft/kv';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { Messages } from '../../src/protocol/messages.ts';
 
-export const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 export const text = 'x'.repeat(900_000);
 /** Twenty times as large once it is parsed. */
 export const junk = times(300_000, () => ({}));
@@ -87,8 +87,9 @@ function etcd(count, method, type, requestsOf, after = async (_place) => {}) {
       });
       let status = 'disconnected';
       const note = (headers) => {
-        if (headers['grpc-status'] !== undefined)
+        if (headers['grpc-status'] !== undefined) {
           status = headers['grpc-status'] === '0' ? 'answered' : `gRPC ${headers['grpc-status']}`;
+        }
       };
       stream
         .on('error', () => {})

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { all, LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { all, LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 import { byteRangeOf, RangeSet } from '../../src/access/ranges.ts';
 import { changeAccess, newUserToken, readAccess, readEtcd, writeEtcd } from '../../src/etcd/index.ts';
 import { byteKey, storedKey } from '../../src/store/byte-keys.ts';
@@ -31,8 +32,9 @@ describe('permissions', () => {
     ];
     for (const call of reading) await expect(call).rejects.toMatchObject(forbidden);
     const write = (request) => writeEtcd(map, request, undefined, { user: 'c' });
-    for (const request of [put('in/x', { previous: true }), { op: 'delete', key: 'in/x', end: '', previous: true }])
+    for (const request of [put('in/x', { previous: true }), { op: 'delete', key: 'in/x', end: '', previous: true }]) {
       expect(await write(request)).toEqual({ failure: 'permissionDenied' });
+    }
   });
 
   it('for adjacent or overlapping key ranges combine to allow a range that spans them, but not a range with a gap', () => {
@@ -77,8 +79,9 @@ describe('permissions', () => {
             rangeOf({ prefix: start }),
           ]) {
             const bytes = byteRangeOf({ kind: 'range', range });
-            for (const key of tails.flatMap((tail) => [tail, byteKey(shared) + tail]))
+            for (const key of tails.flatMap((tail) => [tail, byteKey(shared) + tail])) {
               if (contains(range, storedKey(key)) && (bytes === null || !contains(bytes, key))) return false;
+            }
           }
         },
       ),
@@ -97,7 +100,8 @@ describe('permissions', () => {
 
   it("that are revoked make the user's open watches fail at once, on both the native and the etcd API", async () => {
     const map = await sharedMap();
-    const [notify, notifyEtcd] = [vi.fn(), vi.fn()];
+    const notify = vi.fn();
+    const notifyEtcd = vi.fn();
     const watcher = nodeOf(map, 'a').open({ prefix: 'a/' }, 1, notify);
     const { watches } = (await readEtcd(map, { op: 'watches' }, undefined, { user: 'a' })).value;
     const keys = { key: 'a/', end: 'a0' };
@@ -118,8 +122,9 @@ describe('permissions', () => {
     const map = await sharedMap();
     const request = map.machine.access.as({ user: 'b' }, set('b/x'));
     await expect(nodeOf(map, 'a').apply(request)).rejects.toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
-    for (const principal of [undefined, {}, { user: 1 }])
+    for (const principal of [undefined, {}, { user: 1 }]) {
       await expect(map.apply({ ...request, principal })).rejects.toThrow('reserved for servers');
+    }
     await expect(nodeOf(map, 'a').read({ ...request, request: { type: 'count' } })).rejects.toThrow('not valid');
     expect(await map.keys()).toEqual([]);
   });
@@ -153,7 +158,8 @@ describe('a lease', () => {
       { op: 'addUser', user: 'mate' },
       { op: 'grantRole', user: 'mate', role: 'a' },
     ]);
-    const [a, mate] = [clientOf(map, 'a'), clientOf(map, 'mate')];
+    const a = clientOf(map, 'a');
+    const mate = clientOf(map, 'mate');
     const { id } = await a.grant({ ttlMs: 1_000 });
     await a.keepAlive(id);
     await map.restart();
@@ -209,7 +215,9 @@ describe('a lease', () => {
 describe('users and roles', () => {
   it('are saved in a snapshot as they were at its start, and are not stored as keys', async () => {
     const map = await sharedMap();
-    const [snapshot, digest, view] = [map.machine.snapshot(), map.machine.digest(), await readAccess(map)];
+    const snapshot = map.machine.snapshot();
+    const digest = map.machine.digest();
+    const view = await readAccess(map);
     await changeAccess(map, [{ op: 'removeUser', user: 'a' }]);
     expect(map.machine.digest()).not.toBe(digest);
     await map.machine.restore(snapshot, { index: map.index });
@@ -399,10 +407,12 @@ describe('a namespace', () => {
       kv.deleteRange({}),
       kv.set('k'.repeat(4_095), 1),
       kv.range({ prefix: 1 }),
-    ])
+    ]) {
       await expect(call).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
-    for (const prefix of ['', undefined, 1, '\ud800', '_coordination/'])
+    }
+    for (const prefix of ['', undefined, 1, '\ud800', '_coordination/']) {
       expect(() => kv.namespace(prefix)).toThrow('namespace');
+    }
   });
 });
 

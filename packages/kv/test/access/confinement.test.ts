@@ -19,8 +19,11 @@ function casesOf(file: string, name: string): string[] {
  * Gives the prefix a key with a lease, an empty lease, and a queue with a claimed job. Everything of `b` says "secret".
  */
 async function fill(map, user) {
-  const [p, kv, value] = [`${user}/`, clientOf(map, user), user === 'b' ? 'secret' : 'own'];
-  const [lease, empty] = [await kv.grant({ ttlMs: 9_000 }), await kv.grant({ ttlMs: 9_000 })];
+  const p = `${user}/`;
+  const kv = clientOf(map, user);
+  const value = user === 'b' ? 'secret' : 'own';
+  const lease = await kv.grant({ ttlMs: 9_000 });
+  const empty = await kv.grant({ ttlMs: 9_000 });
   await kv.set(`${p}k`, value, { lease: lease.id });
   await kv.set(`${p}${value}`, 1);
   const queue = { queue: value, namespace: p };
@@ -261,7 +264,8 @@ describe.each(Object.entries(tables))(
       'cannot access keys outside the prefix with %s',
       async (_, one) => {
         const map = await sharedMap();
-        const [own, other] = [await fill(map, 'a'), await fill(map, 'b')];
+        const own = await fill(map, 'a');
+        const other = await fill(map, 'b');
         const [denied, allowed] =
           typeof one === 'function' ? [one(other), one(own)] : [one.never ?? [], one.always ?? []];
         const before = await bytesOf(map.machine.snapshot());
@@ -271,8 +275,9 @@ describe.each(Object.entries(tables))(
         const ofOther = () => Promise.all([map.kv.range({ prefix: 'b/' }), map.kv.timeToLive(other.empty)]);
         const state = await ofOther();
         const foreign = new RegExp(`^denied$|secret|"b/|"${other.lease}"|"${other.empty}"`);
-        for (const request of allowed)
+        for (const request of allowed) {
           expect(await send(map, how, request), JSON.stringify(request)).not.toMatch(foreign);
+        }
         expect(await ofOther()).toEqual(state);
       },
     );
@@ -287,8 +292,13 @@ it('a request for all keys is denied, and not narrowed to those of the user', as
     { type: 'range', prefix: 'a' },
     { type: 'count', start: 'a/' },
   ];
-  for (const query of [...queries, { type: 'queue', read: 'queues', now: 0 }, ...etcd(range({ key: 'a/', end: '\0' }))])
+  for (const query of [
+    ...queries,
+    { type: 'queue', read: 'queues', now: 0 },
+    ...etcd(range({ key: 'a/', end: '\0' })),
+  ]) {
     expect(await send(map, 'read', query)).toBe('denied');
+  }
   expect(await send(map, 'watch', { prefix: '' })).toBe('denied');
 });
 

@@ -97,7 +97,8 @@ it('scan reads smaller pages if a full one exceeds maxBytesTouched', async () =>
 });
 
 it('setMany sends 100,001 entries in several batches, so that fewer than 100,000 are pending, and returns the results in order', async () => {
-  let [pending, mostPending] = [0, 0];
+  let pending = 0;
+  let mostPending = 0;
   const applyMany = async (commands) => {
     pending += commands.length;
     mostPending = Math.max(mostPending, pending);

@@ -10,7 +10,9 @@ describe('a lease that renews itself', () => {
     // Renewals start at multiples of a 32nd of the TTL, and retries have no jitter at whole milliseconds.
     await after(1_000 - (clock.now() % 1_000));
     const map = new LoneMap();
-    const [apply, start, sent] = [map.apply.bind(map), clock.now(), []];
+    const apply = map.apply.bind(map);
+    const start = clock.now();
+    const sent = [];
     map.apply = async (command) => {
       await respond(sent.push(clock.now() - start) - 1);
       return apply(command);
@@ -50,7 +52,8 @@ describe('a lease that renews itself', () => {
   });
 
   it('renews no more often if its timers fire a millisecond early, as those of Node can', async () => {
-    const [start, sent] = [clock.now(), []];
+    const start = clock.now();
+    const sent = [];
     const early = { now: () => clock.now() - start, setTimer: (callback, ms) => clock.setTimer(callback, ms - 1) };
     const keepAlive = async () => void sent.push(early.now());
     const renewal = renewLease({ id: '1', ttlMs: 10_000, ageMs: 0, lost() {} }, { clock: early, keepAlive });

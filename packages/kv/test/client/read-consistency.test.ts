@@ -18,7 +18,8 @@ it.each(Object.entries(reads))(
   '%s is stale on a member that is cut off only if the caller allows it',
   async (_, read) => {
     await using cluster = await KvCluster.start();
-    const [current, behind] = [cluster.leader, cluster.followers[0]];
+    const current = cluster.leader;
+    const behind = cluster.followers[0];
     const stale = await read(cluster.kv(behind));
     cluster.network.isolate(behind);
     const { index } = await cluster.kv(current).set('k', 1, { ttlMs: 60_000 });

@@ -1,6 +1,7 @@
 import { RaftError } from '@raft/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { all, LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { all, LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 
 /** A map with `count` keys, and the limits of the pages that are requested from it. */
 async function filled(count: number, valueAt: (i: number) => unknown = () => 1) {

@@ -6,7 +6,8 @@ const bytes = Buffer.of(1);
 
 it('an aborted watch yields no more buffered events, and a watch closed during its initial read never subscribes on the node', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [kv, stop] = [cluster.kv(), new AbortController()];
+  const kv = cluster.kv();
+  const stop = new AbortController();
   await kv.txn({ then: [set('a'), set('b', bytes)] });
   const aborted = kv.watch({ prefix: '', initial: true, signal: stop.signal });
   await aborted.next();
@@ -22,7 +23,8 @@ it('an aborted watch yields no more buffered events, and a watch closed during i
 
 it('a watch with initial: true lists the entries of a single revision, and delivers a write made during the listing afterwards', async () => {
   await using cluster = await KvCluster.start(['a']);
-  const [kv, node] = [cluster.kv(), cluster.nodes.get('a')];
+  const kv = cluster.kv();
+  const node = cluster.nodes.get('a');
   for (const prefix of ['a/', 'b/']) await kv.txn({ then: Array(600).fill({ type: 'append', prefix, value: 1 }) });
   const read = node.read.bind(node);
   vi.spyOn(node, 'read').mockImplementationOnce((...args) => read(...args).finally(() => kv.set('z', 1)));

@@ -133,7 +133,8 @@ describe('a wrong argument is rejected before anything is sent', () => {
 
 describe('a harmless unknown property', () => {
   it('gets one warning per method and name', async () => {
-    const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
+    const warnings = collectWarnings();
+    const { kv } = new LoneMap();
     const extras = { user: {}, team: 'a', request: {}, tracer: {}, traceId: 'x', params: {}, startedAt: 1 };
     const context = { ...extras, signal, requestId: 'r', ttl: undefined };
     for (const value of [1, 2, Buffer.from('x')]) await kv.set('k', value, context);
@@ -143,14 +144,16 @@ describe('a harmless unknown property', () => {
   });
 
   it('causes no more warnings after the first 32, while invalid options are still rejected', async () => {
-    const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
+    const warnings = collectWarnings();
+    const { kv } = new LoneMap();
     for (let i = 0; i < 100; i++) await kv.revision({ [`field${i}`]: 1 });
     expect(warnings).toHaveLength(32);
     await expect(kv.revision({ minIndex: 'x' })).rejects.toMatchObject({ details: { option: 'minIndex' } });
   });
 
   it('does not prevent passing an entry from get() to setMany, cas or expect', async () => {
-    const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
+    const warnings = collectWarnings();
+    const { kv } = new LoneMap();
     await kv.set('k', 1, { ttlMs: 1_000 });
     const entry = await kv.get('k');
     expect(await kv.setMany([{ ...entry, key: 'copy' }])).toMatchObject([{ status: 'fulfilled' }]);

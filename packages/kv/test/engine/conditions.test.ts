@@ -50,7 +50,8 @@ describe('a condition', () => {
   it('tells all JSON values apart', () => {
     const text =
       '[null,0,1,"","0",false,[],{},[0],[0,0],[0,1],[1,0],{"0":0},{"length":0},{"a":0},{"b":0},{"a":0,"b":0},{"a":0,"b":1},{"__proto__":{}},{"a":{}}]';
-    const [these, those] = [JSON.parse(text), JSON.parse(text)];
+    const these = JSON.parse(text);
+    const those = JSON.parse(text);
     const equal = these.map((a) => those.flatMap((b, i) => (jsonEqual(a, b) ? [i] : [])));
     expect(equal).toEqual(these.map((_, i) => [i]));
   });

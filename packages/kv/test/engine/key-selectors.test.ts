@@ -36,7 +36,8 @@ describe('the keys of a prefix, a start and an end', () => {
       ];
       const now = await reads({});
       const { deleted } = await map.kv.deleteRange(selector);
-      const [found, left] = [within(selector), keys.filter((key) => !within(selector).includes(key))];
+      const found = within(selector);
+      const left = keys.filter((key) => !within(selector).includes(key));
       const actual = [watched, now, await reads({ revision }), deleted, await map.keys()];
       const read = [found, found, found.length];
       expect(JSON.stringify({ selector, actual })).toBe(

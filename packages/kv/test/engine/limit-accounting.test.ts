@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 import { writeEtcd } from '../../src/etcd/index.ts';
 import { limitedTo, put, range, txn } from '../support/requests.ts';
 
@@ -53,9 +54,11 @@ describe('the limits', () => {
     tags: ['variant'],
   }, async () => {
     const map = new LoneMap({ version: 3 });
-    const [large, small] = [await map.kv.grant({ ttlMs: 10 }), await map.kv.grant({ ttlMs: 11 })];
-    for (let i = 0; i < 50; i++)
+    const large = await map.kv.grant({ ttlMs: 10 });
+    const small = await map.kv.grant({ ttlMs: 11 });
+    for (let i = 0; i < 50; i++) {
       await map.kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`, 1, { lease: large.id })) });
+    }
     await map.kv.set('last', 1, { lease: small.id });
     for (const size of [1, 0]) {
       map.wakeAt(20);

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
-import { LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 import { until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { readEtcd, writeEtcd } from '../../src/etcd/index.ts';
 import { KvStateMachine } from '../../src/index.ts';

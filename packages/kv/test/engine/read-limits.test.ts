@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { all, LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { all, LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 

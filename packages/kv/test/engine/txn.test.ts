@@ -42,8 +42,9 @@ describe('a transaction', () => {
       [{ prefix: '', count: 4 }, true],
       [{ prefix: 'x', op: '<', count: 1 }, true],
     ];
-    for (const [condition, ok] of cases)
+    for (const [condition, ok] of cases) {
       expect((await kv.txn({ if: [condition] })).ok, JSON.stringify(condition)).toBe(ok);
+    }
   });
 
   it.each([
@@ -138,8 +139,9 @@ describe('a transaction', () => {
 it('appends keys in order, and deletes and reads ranges in both directions', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
-  for (let i = 0; i < 12; i += 2)
+  for (let i = 0; i < 12; i += 2) {
     await kv.txn({ then: [i, i + 1].map((value) => ({ type: 'append', prefix: 'q/', value })) });
+  }
   const { entries } = await kv.range({ prefix: 'q/' });
   expect(entries.map(({ value }) => value)).toEqual([...Array(12).keys()]);
   expect(await kv.deleteRange({ start: entries[2].key, end: entries[10].key })).toMatchObject({ deleted: 8 });

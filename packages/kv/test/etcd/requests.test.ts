@@ -35,7 +35,8 @@ describe("etcd's protocol", () => {
 
   it('watches a prefix that is not ASCII, and keeps the valid characters of a key that is not UTF-8', async () => {
     const map = new LoneMap();
-    const [key, end] = ['\xf0\x9f\x92\x80', '\xf0\x9f\x92\x81'];
+    const key = '\xf0\x9f\x92\x80';
+    const end = '\xf0\x9f\x92\x81';
     const cursor = (await readEtcd(map, { op: 'watches' })).value.watches.open({ key, end }, 2, false, () => {});
     cursor.take();
     await writeEtcd(map, put(`${key}\xff`));

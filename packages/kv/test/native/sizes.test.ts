@@ -31,7 +31,8 @@ it('the sizes query yields every few thousand keys, and is not affected by keys 
   const { kv, machine } = new LoneMap();
   await fill(kv, 20_000, (i) => `k/${i}`);
   const slices = machine.queryInSlices({ type: 'sizes', prefix: '' });
-  let [step, pauses] = [slices.next(), 0];
+  let step = slices.next();
+  let pauses = 0;
   for (; !step.done; step = slices.next()) await kv.delete(`k/${9_999 - pauses++}`);
   expect(pauses).toBeGreaterThanOrEqual(5);
   expect(step.value.parts).toMatchObject([{ name: 'k/', keys: 20_000 }]);

@@ -11,7 +11,8 @@ import { TwinMaps } from './twin-maps.ts';
 import { commandsFor, queueKey, step, storedKeysFor } from './valid-requests.ts';
 
 const { ids } = new TwinMaps();
-const [commands, storedKeys] = [commandsFor(ids), storedKeysFor(ids)];
+const commands = commandsFor(ids);
+const storedKeys = storedKeysFor(ids);
 const write = (path, value, more = {}) => step({ type: 'set', key: `t/_coordination/${path}`, value, ...more });
 
 async function survives(command): Promise<void> {

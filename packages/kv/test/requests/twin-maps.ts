@@ -22,7 +22,8 @@ export class TwinMaps {
   }
 
   apply(command) {
-    const [entry, text] = [this.nextEntry(), JSON.stringify(command) ?? 'null'];
+    const entry = this.nextEntry();
+    const text = JSON.stringify(command) ?? 'null';
     return this.onBoth((machine) => machine.apply({ ...entry, command: JSON.parse(text) }));
   }
 

@@ -15,7 +15,8 @@ const trace = `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`;
 const keys = { prefix: 'k', start: 'k', end: 'l' };
 const retention = { completed: { maxAgeMs: 500, maxCount: 1 }, dead: { maxAgeMs: 500, maxCount: 1 } };
 const settings = { paused: false, concurrency: 5, rate: { limit: 50, windowMs: 500 } };
-const [user, role] = ['u', 'r'];
+const user = 'u';
+const role = 'r';
 
 /** `lease` exists, and `id` and `token` are those of a claimed job. */
 export const commandsFor = ({ lease, id, token }) => ({

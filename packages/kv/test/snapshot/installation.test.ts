@@ -16,7 +16,8 @@ async function follower(machine = KvStateMachine.ownedByNode()) {
   await cluster.crash(id);
   machine.configure({ quotaBytes: 5_000_000 });
   await cluster.start(id, machine);
-  const [node, writer] = [cluster.nodes.get(id), cluster.kv(leader.nodeId)];
+  const node = cluster.nodes.get(id);
+  const writer = cluster.kv(leader.nodeId);
   const lease = await writer.grant({ ttlMs: 600_000 });
   await writer.set('key', 'old');
   await writer.set('leased', 1, { lease: lease.id });

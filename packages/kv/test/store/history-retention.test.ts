@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bytesOf, cut } from '../../../../tooling/vitest/kv-machine.ts';
-import { all, LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { all, LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 import { readEtcd, writeEtcd } from '../../src/etcd/index.ts';
 import { keysOf, limitedTo, put, range } from '../support/requests.ts';
 
@@ -108,7 +109,8 @@ describe('a watch', () => {
   });
 
   it("of etcd's protocol gets each change once across a snapshot", async () => {
-    const [map, ahead] = [new LoneMap(), new LoneMap()];
+    const map = new LoneMap();
+    const ahead = new LoneMap();
     const cursor = (await readEtcd(map, { op: 'watches' })).value.watches.open(range(), 2, false, () => {});
     const all = liveWatch(map, { type: 'etcd' });
     cursor.take();

@@ -63,7 +63,8 @@ it('at application version 2, a snapshot excludes writes that are applied after 
       command: { type: 'txn', then: [{ type: 'set', key: 'k', value: index, ttlMs: 5 }] },
     });
   write(2);
-  const [before, captured] = [await bytesOf(machine.snapshot()), machine.snapshot()];
+  const before = await bytesOf(machine.snapshot());
+  const captured = machine.snapshot();
   write(3);
   expect(await bytesOf(captured)).toEqual(before);
 });
@@ -80,8 +81,9 @@ it('after random transactions and snapshot restores, reads and watch events repr
     for (const [clusterTime, [then, restores]] of all.entries()) {
       for (const one of [straight, machine]) one.onWake({ index: index + 1, clusterTime });
       states.set(++index, machine.query({ type: 'range' }).entries);
-      for (const one of [straight, machine])
+      for (const one of [straight, machine]) {
         one.apply({ index: index + 1, clusterTime, command: { type: 'txn', then } });
+      }
       states.set(++index, machine.query({ type: 'range' }).entries);
       if (!restores) continue;
       const bytes = await bytesOf(machine.snapshot());

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../../../../tooling/vitest/kv-machine.ts';
-import { LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 const compacted = { code: 'RAFT_COMPACTED' };
@@ -100,7 +101,9 @@ it('a read or watch of a past revision is either correct or fails as compacted, 
   const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
     const map = new LoneMap();
     await map.kv.setLimits({ historyMaxBytes: 4_000, historyMaxChanges: 25 });
-    const [state, states, events] = [new Map(), new Map(), []];
+    const state = new Map();
+    const states = new Map();
+    const events = [];
     for (const [i, { key, length, restarts }] of steps.entries()) {
       const value = length < 0 ? undefined : String(i).padEnd(length);
       const { index, existed } = await (value === undefined ? map.kv.delete(key) : map.kv.set(key, value));

@@ -3,7 +3,8 @@
  * each call.
  */
 import { describe, expect, it } from 'vitest';
-import { all, LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { all, LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 
 class RestartingMap extends LoneMap {
   override async apply(command) {
@@ -96,7 +97,8 @@ describe.each([
 
   it("changes an existing key's lease on a set with a lease, whereas an increment with a lease attaches it only to a new key", async () => {
     const { kv } = new Member();
-    const [one, two] = [await kv.grant({ ttlMs: 100 }), await kv.grant({ ttlMs: 200 })];
+    const one = await kv.grant({ ttlMs: 100 });
+    const two = await kv.grant({ ttlMs: 200 });
     await kv.txn({ then: [...['a', 'b', 'c'].map((key) => set(key, 1, { lease: one.id })), set('permanent')] });
     const increments = ['a', 'permanent', 'new'].map((key) => ({ type: 'increment', key, lease: two.id }));
     await kv.txn({ then: [...increments, set('b', 1, { lease: two.id }), set('c', 2, { lease: one.id })] });
@@ -225,8 +227,9 @@ describe.each([
         value: '€'.repeat(i % 3 === 0 ? 1 : 50_000),
         version,
       }));
-      for (const { key, value, version } of entries)
+      for (const { key, value, version } of entries) {
         await Object.assign(map, { index: version - 1 }).kv.set(key, value);
+      }
       expect((await map.kv.range()).entries).toEqual(entries);
     },
   );
@@ -318,7 +321,8 @@ it.each([
 });
 
 it('live watches continue after a snapshot from the leader, without a gap or a repeat', async () => {
-  const [behind, leader] = [new LoneMap(), new LoneMap()];
+  const behind = new LoneMap();
+  const leader = new LoneMap();
   const watchers = [{ key: 'k' }, { prefix: '' }].map((keys) =>
     behind.machine.openWatch(keys, { from: 0, notify() {} }),
   );

@@ -3,7 +3,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { directOnly } from '../../../../tooling/vitest/forms.ts';
 import { KvCluster, take } from '../../../../tooling/vitest/kv-cluster.ts';
 import { bytesOf } from '../../../../tooling/vitest/kv-machine.ts';
-import { LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
+import { LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../../tooling/vitest/virtual-clock.ts';
 import { bytesOfText, readEtcd, textOfBytes, writeEtcd } from '../../src/etcd/index.ts';
 import { KvStateMachine } from '../../src/index.ts';
@@ -44,7 +45,8 @@ describe('a large value', () => {
     async () => {
       await using cluster = await KvCluster.start();
       const [id] = cluster.followers;
-      const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
+      const kv = cluster.kv(id);
+      const node = cluster.nodes.get(id);
       const written = await parses(async () => {
         await kv.set('k', document);
         await kv.txn({ then: [set('l', document, { ttlMs: 60_000 })] });
@@ -155,8 +157,10 @@ it('binary values have no base64 overhead in commands or snapshots, and an etcd 
 }, async () => {
   await using cluster = await KvCluster.start();
   const [id] = cluster.followers;
-  const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
-  const [native, etcd] = [Buffer.alloc(MiB - 1_000, 0xfe), Buffer.alloc(1.5 * MiB, 0xfd)];
+  const kv = cluster.kv(id);
+  const node = cluster.nodes.get(id);
+  const native = Buffer.alloc(MiB - 1_000, 0xfe);
+  const etcd = Buffer.alloc(1.5 * MiB, 0xfd);
   await kv.set('native', native);
   await writeEtcd(node, { op: 'put', key: 'k', text: textOfBytes(etcd), lease: '', previous: false });
   await expect(kv.set('native', Buffer.alloc(MiB))).rejects.toMatchObject({ code: 'RAFT_COMMAND_TOO_LARGE' });
@@ -174,9 +178,11 @@ it('a read of 12,000 keys yields several times, and its result is not affected b
   const request = { ...range, order: 'descending', sortBy: 'text' };
   const expected = machine.query({ type: 'etcd', request });
   const slices = machine.queryInSlices({ type: 'etcd', request });
-  let [next, pauses] = [slices.next(), 0];
-  for (; !next.done; next = slices.next())
+  let next = slices.next();
+  let pauses = 0;
+  for (; !next.done; next = slices.next()) {
     await kv.txn({ then: [{ type: 'deleteRange', prefix: `k${pauses++}/` }, set('kk')] });
+  }
   expect(JSON.stringify(next.value)).toBe(JSON.stringify(expected));
   expect(pauses).toBeGreaterThan(5);
 });

@@ -105,7 +105,9 @@ describe('a watch', () => {
     async () => {
       await using cluster = await KvCluster.start(['a']);
       const kv = cluster.kv();
-      const [slow, slower, idle] = [kv.watch({ key: 'k' }), kv.watch({ key: 'k' }), kv.watch({ key: 'other' })];
+      const slow = kv.watch({ key: 'k' });
+      const slower = kv.watch({ key: 'k' });
+      const idle = kv.watch({ key: 'other' });
       const other = valuesOf(idle, 1);
       await Promise.all([take(slow, 1), take(slower, 1), kv.set('k', 'first')]);
       // Together the two watches exceed the member's limit on buffered changes.

@@ -3,14 +3,7 @@ import { join } from 'node:path';
 import { lock } from '@raft/coordination';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
-import {
-  builtUrl,
-  eventually,
-  newFolder,
-  program,
-  quiet,
-  recordingLogger,
-} from '../../../../tooling/vitest/member-setting.ts';
+import { builtUrl, newFolder, program, quiet, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster, startNode } from '../../src/index.ts';
 
 const bank = new URL('../support/bank.mjs', import.meta.url);
@@ -71,18 +64,20 @@ describe('the directory of one of several members', async () => {
 
   it('keeps member.json unchanged after a start that never reached the cluster', async () => {
     const before = readFileSync(join(dir, 'member.json'), 'utf8');
-    const [logger, giveUp] = [recordingLogger(), new AbortController()];
+    const logger = recordingLogger();
+    const giveUp = new AbortController();
     const joining = joinCluster({ ...a, ...changes, config: {}, logger, signal: giveUp.signal });
-    await eventually(() => logger.warnings.join()).toContain('waiting for its cluster');
+    await expect.poll(() => logger.warnings.join()).toContain('waiting for its cluster');
     giveUp.abort(new Error('given up'));
     await expect(joining).rejects.toThrow('given up');
     expect(readFileSync(join(dir, 'member.json'), 'utf8')).toBe(before);
   });
 
   it('advises a command, not a method of the core, while it waits', async () => {
-    const [logger, giveUp] = [recordingLogger(), new AbortController()];
+    const logger = recordingLogger();
+    const giveUp = new AbortController();
     const joining = joinCluster({ ...b, logger, config: {}, signal: giveUp.signal });
-    await eventually(() => logger.warnings.join()).toMatch(/wait for them.*`raft --dir DIR recover`/);
+    await expect.poll(() => logger.warnings.join()).toMatch(/wait for them.*`raft --dir DIR recover`/);
     giveUp.abort(new Error('given up'));
     await expect(joining).rejects.toThrow('given up');
   });
@@ -99,7 +94,7 @@ describe('the directory of one of several members', async () => {
   it('can be reopened with a new secret and new addresses, and every process that shares it warns while waiting for the cluster', async () => {
     const loggers = [recordingLogger(), recordingLogger()];
     const joining = loggers.map((logger) => joinCluster({ ...a, ...changes, logger }));
-    for (const { warnings } of loggers) await eventually(() => warnings.join()).toContain('waiting for its cluster');
+    for (const { warnings } of loggers) await expect.poll(() => warnings.join()).toContain('waiting for its cluster');
     const members = await Promise.all([...joining, joinCluster({ ...b, ...changes })]);
     expect(await members[0].kv.count()).toBe(1);
     await Promise.all(members.map(({ stop }) => stop({ graceful: false })));
@@ -118,7 +113,8 @@ it('a directory can switch from the map to a state machine that extends it, but 
 });
 
 it('passes the member from a script to a service that has an admin port, and back', async () => {
-  const [dir, [adminPort]] = [newFolder(), await freePorts(1)];
+  const dir = newFolder();
+  const [adminPort] = await freePorts(1);
   await using script = await joinCluster({ dir });
   await using held = await lock(script.kv, 'migration', { ttlMs: 60_000 });
   const service = await joinCluster({ dir, adminPort });
@@ -139,12 +135,13 @@ it('when a data directory is deleted, even idle processes that use it stop with 
 });
 
 it('joinCluster warns while the process that owns the directory is suspended, and completes when that process resumes', async () => {
-  const [dir, logger] = [newFolder(), recordingLogger()];
+  const dir = newFolder();
+  const logger = recordingLogger();
   await using owner = program({ dir }, `await raft.joinCluster(options); console.log('ready');`);
   await owner.prints(/ready/);
   owner.signal('SIGSTOP');
   const joining = joinCluster({ dir, logger });
-  await eventually(() => logger.warnings.join()).toContain('suspended');
+  await expect.poll(() => logger.warnings.join()).toContain('suspended');
   owner.signal('SIGCONT');
   await (await joining).stop();
 });

@@ -2,14 +2,7 @@ import { chmodSync, chownSync, mkdirSync, renameSync, rmSync, symlinkSync, write
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { outputOf } from '../../../../tooling/processes/command.mjs';
-import {
-  builtUrl,
-  eventually,
-  newFolder,
-  program,
-  quiet,
-  recordingLogger,
-} from '../../../../tooling/vitest/member-setting.ts';
+import { builtUrl, newFolder, program, quiet, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
 import { asUser, nobody } from '../../../../tooling/vitest/other-user.ts';
 import { needs } from '../../../../tooling/vitest/platform.ts';
 import { joinCluster } from '../../src/index.ts';
@@ -45,7 +38,7 @@ describe('a process whose release is pruned', { timeout: 120_000 }, () => {
     await using worker = await joinCluster({ dir, config, logger });
     renameSync(config, `${config}.aside`);
     await web.stop();
-    await eventually(() => logger.warnings.join()).toContain(`${config} was deleted`);
+    await expect.poll(() => logger.warnings.join()).toContain(`${config} was deleted`);
     renameSync(`${config}.aside`, config);
     await worker.kv.set('a', 1);
     expect(await worker.kv.get('a')).toMatchObject({ value: 1 });
@@ -58,7 +51,7 @@ describe('a process whose release is pruned', { timeout: 120_000 }, () => {
     await using worker = await joinCluster({ dir: old.dir, config: old.config, logger });
     rmSync(old.folder, { recursive: true });
     await web.stop();
-    await eventually(() => logger.warnings.join()).toContain(`${old.config} was deleted`);
+    await expect.poll(() => logger.warnings.join()).toContain(`${old.config} was deleted`);
     const writing = worker.kv.set('a', 1);
     await using restarted = await joinCluster({ dir, config });
     await writing;

@@ -1,5 +1,4 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually } from '../../../../tooling/vitest/member-setting.ts';
 import { ThreadRenewer } from '../../src/host/renewer.ts';
 import { newLeaseSlots, takeOffers } from '../../src/thread/lease-slots.ts';
 
@@ -9,7 +8,7 @@ it('sends a new token to the renewal thread in advance, since a blocked applicat
   const renewal = new ThreadRenewer(thread, () => ({ token })).start({ id: '1', ttlMs: 600_000, ageMs: 0, lost() {} });
   onTestFinished(renewal.stop);
   token = 'new';
-  await eventually(() => thread.send.mock.lastCall).toEqual([{ type: 'route', route: { token: 'new' } }]);
+  await expect.poll(() => thread.send.mock.lastCall).toEqual([{ type: 'route', route: { token: 'new' } }]);
 });
 
 it('briefly held leases do not each send a message to the renewal thread, and a shared slot is reused only after the thread frees it', () => {

@@ -10,7 +10,8 @@ import { FramedSocket } from '../../src/local/socket.ts';
 
 /** Outside Windows, the name of a pipe is a Unix socket in the working directory. */
 function pretend(platform: string) {
-  const [real, cwd] = [process.platform, process.cwd()];
+  const real = process.platform;
+  const cwd = process.cwd();
   process.chdir(newFolder());
   Object.defineProperty(process, 'platform', { value: platform });
   return () => {

@@ -105,8 +105,9 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       const missing = seats({
         reserve: (state, seat) => (seat === '13A' ? new Function('return Money')() : reserve(state, seat)),
       });
-      for (let attempt = 0; attempt < 2; attempt++)
+      for (let attempt = 0; attempt < 2; attempt++) {
         await expect(cluster.join(0, missing)).rejects.toThrow(/'reserve' in entry \d+ fails with a ReferenceError/);
+      }
       await cluster.join(0, seats());
       expect(await taken()).toEqual(['1A', '13A']);
       await sleep(200);

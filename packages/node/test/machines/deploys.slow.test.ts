@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
-import { builtUrl, eventually, newFolder, program, quiet } from '../../../../tooling/vitest/member-setting.ts';
+import { builtUrl, newFolder, program, quiet } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
 
 const reserve = 'reserve: (state, seat) => state.taken.push(seat)';
@@ -129,7 +129,7 @@ it('processes with the old code can still use their directory after a process th
   const reserving = () => added.machines.seats.apply({ type: 'reserve', payload: '1A' });
   await expect(reserving()).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
   await rolledBack.stop();
-  await eventually(() => reserving().then(({ value }) => value)).toBe(1);
+  await expect.poll(() => reserving().then(({ value }) => value)).toBe(1);
   await expect(joinCluster(old)).rejects.toThrow("the state machine 'seats'");
 });
 

@@ -20,7 +20,8 @@ import bank from '../support/bank.mjs';
 const alarm = new URL('../support/alarm.mjs', import.meta.url);
 
 it('state machines are served in the member, through its directory and through endpoints, also after a takeover', async () => {
-  const [[adminPort], machines] = [await freePorts(1), { bank, alarm }];
+  const [adminPort] = await freePorts(1);
+  const machines = { bank, alarm };
   const options = { dir: newFolder(), adminPort, machines, thread: true, config: quiet };
   await using first = await joinCluster(options);
   await using second = await joinCluster(options);
@@ -41,7 +42,8 @@ it('adds a state machine by a rolling deploy, under writes', async () => {
   const members = await Promise.all(settings.map((options) => joinCluster(options)));
   const endpoints = settings.map(({ adminPort }) => `127.0.0.1:${adminPort}`);
   const replica = await joinCluster({ endpoints, machines: { bank } });
-  let [counted, booked] = [0, 0n];
+  let counted = 0;
+  let booked = 0n;
   const load = (async () => {
     for (; booked < 20n; counted++) {
       await replica.kv.txn({ then: [{ type: 'increment', key: 'count' }] });
@@ -79,7 +81,8 @@ describe('the option thread', () => {
   });
 
   it('must be false to pass a state machine, storage, transport and discovery as objects, which the cluster then uses', async () => {
-    const [network, registry] = [new MemoryNetwork(), new MemoryRegistry()];
+    const network = new MemoryNetwork();
+    const registry = new MemoryRegistry();
     const peers = [...'ab'].map((id, i) => ({ id, address: 'memory', port: i + 1 }));
     const settings = peers.map(({ id, port }) => ({
       ...{ id, dir: newFolder(), config: quiet, bootstrapExpect: 2 },
@@ -126,7 +129,8 @@ describe('the thread', () => {
   );
 
   it('renews a lock and takes the member over after a deploy has removed the files', async () => {
-    const [dir, release] = [newFolder(), join(newFolder(), 'release')];
+    const dir = newFolder();
+    const release = join(newFolder(), 'release');
     mkdirSync(release);
     const ownFile = (name) => new URL(`../../${name}`, import.meta.url);
     for (const name of ['dist', 'package.json']) cpSync(ownFile(name), join(release, name), { recursive: true });

@@ -103,7 +103,9 @@ describe('on three members', { tags: ['variant'] }, () => {
 
   const scenario = (steps) => () =>
     inVirtualTime(async () => {
-      const [network, stores, nodes] = [new MemoryNetwork(), peers.map(() => memoryStorage()), []];
+      const network = new MemoryNetwork();
+      const stores = peers.map(() => memoryStorage());
+      const nodes = [];
       const restored = [];
       async function deploy(i, definition) {
         await nodes[i]?.stop();

@@ -59,8 +59,9 @@ class Run {
     const next = structuredClone(this.releases.at(-1));
     const { rules } = this.pick(Object.values(next.commands));
     if (kind !== 'add' && kind !== 'change') next.version++;
-    if (kind.startsWith('add'))
+    if (kind.startsWith('add')) {
       next.commands[`c${this.releases.length}`] = { since: kind === 'add' ? 1 : next.version, rules: [this.rule(1)] };
+    }
     if (kind === 'change') rules.push(this.rule(rules.pop().from));
     if (kind === 'change with version') rules.push(this.rule(next.version));
     this.releases.push(next);
@@ -81,7 +82,8 @@ class Run {
   async send() {
     for (let count = 0; count < 3 && this.up.length > this.cluster.all.length / 2; count++) {
       const i = this.pick(this.up);
-      const [name, id] = [this.pick(Object.keys(this.running[i].commands)), ++this.lastId];
+      const name = this.pick(Object.keys(this.running[i].commands));
+      const id = ++this.lastId;
       if (this.isAmbiguous(name)) continue;
       const seats = this.cluster.at(i);
       await this.cluster.nodes[i].catchUp();

@@ -3,7 +3,7 @@ import { defineStateMachine } from '@raft/state-machine';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
 import { Program } from '../../../../tooling/processes/program.mjs';
-import { eventually, newFolder, quiet } from '../../../../tooling/vitest/member-setting.ts';
+import { newFolder, quiet } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
 import { expectOwnErrors } from '../support/rejections.ts';
 import { Seats, seats } from '../support/seats.mjs';
@@ -54,7 +54,7 @@ it.each([
     const [north] = members;
     await clientOf(north).apply('start');
     const shown = { name, version: 1, latestVersion: 2, heldBackBy: ['forgotten'] };
-    await eventually(async () => (await north.clusterInfo()).machines).toEqual([shown]);
+    await expect.poll(async () => (await north.clusterInfo()).machines).toEqual([shown]);
 
     const endpoints = `127.0.0.1:${adminPort}`;
     await using replica = await joinCluster({ endpoints, thread: false, ...optionFor(counterAt(2)) });

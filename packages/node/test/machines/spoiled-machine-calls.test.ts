@@ -2,6 +2,7 @@ import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/c
 import { defineStateMachine } from '@raft/state-machine';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { forgedLength, refuseForgedLengths } from '../../../../tooling/vitest/forged-length.ts';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { spoilEachField } from '../../../../tooling/vitest/spoil.ts';
 import { MapWithMachines } from '../../src/machines/map-with-machines.ts';
 import Alarm from '../support/alarm.mjs';
@@ -47,8 +48,6 @@ async function survives(call: () => Promise<unknown>): Promise<void> {
 }
 
 const sparseList = [-7, forgedLength];
-
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 
 describe.each(['apply', 'read'])('%s of a state machine beside the map', (method) => {
   it('fails only its call if a field is wrong, in the call or in its data', async () => {

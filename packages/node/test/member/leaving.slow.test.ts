@@ -126,7 +126,9 @@ describe.skipIf((await whyNoService('etcd')) !== undefined)('with leave_on_stop'
   it('a process that agreed too late does not wait for a member that a third one runs', async () => {
     await using a = await firstMember('third');
     const options = { id: 'b', dir: newFolder(), config: await configOf('third') };
-    const [first, second, late] = [await service(options), await service(options), await service(options)];
+    const first = await service(options);
+    const second = await service(options);
+    const late = await service(options);
     late.signal('SIGSTOP');
     await terminate(first);
     await second.prints(/INFO: started/);
@@ -141,7 +143,8 @@ describe.skipIf((await whyNoService('etcd')) !== undefined)('with leave_on_stop'
   it('a process that stops just after it has agreed to take the member over still leaves', async () => {
     await using a = await firstMember('both');
     const options = { id: 'b', dir: newFolder(), config: await configOf('both') };
-    const [first, last] = [await service(options), await service(options)];
+    const first = await service(options);
+    const last = await service(options);
     await promoteB(a);
     await a.transferLeadership('b');
     // The first process transfers leadership after it has chosen its successor, and before it releases the store.

@@ -23,7 +23,8 @@ async function rejecting() {
 }
 
 async function callAll(names: readonly string[], more: Record<string, string> = {}) {
-  const [target, proxy] = [await rejecting(), await rejecting()];
+  const target = await rejecting();
+  const proxy = await rejecting();
   const env = { ...Object.fromEntries(names.map((name) => [name, `http://127.0.0.1:${proxy.port}`])), ...more };
   const { stdout } = await promisify(execFile)(
     process.execPath,

@@ -190,14 +190,16 @@ test('malformed credentials are not quoted', async () => {
     () => consulDiscovery({ url, token }).start(),
     () => connectClient({ endpoints: url, token, connectTimeoutMs: 500 }),
     () => adminClient({ url: url.replace('//', `//user:${secret}@`) }).status(),
-  ])
+  ]) {
     await new Output().fails(call);
+  }
 });
 
 test.runIf('setGlobalProxyFromEnv' in http).for([407, 502, 'nothing'])(
   'a proxy that answers %s does not expose its password',
   async (status) => {
-    const [proxy, { url }] = [await faultyServer('http'), await faultyServer('https')];
+    const proxy = await faultyServer('http');
+    const { url } = await faultyServer('https');
     const tunnel = vi.fn((_, socket) =>
       socket.on('error', () => {}).end(status === 'nothing' ? '' : `HTTP/1.1 ${status} No\r\n\r\n`),
     );

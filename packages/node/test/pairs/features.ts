@@ -104,7 +104,8 @@ export const features: Record<string, Feature> = {
     },
     async use(kv) {
       await kv.set('key', 1);
-      let [hasRead, isReleased] = [false, false];
+      let hasRead = false;
+      let isReleased = false;
       const work = async (tx) => {
         const { value } = await tx.get('key');
         hasRead = true;

@@ -5,7 +5,7 @@ import { lock } from '@raft/coordination';
 import { isNotLeaderError, RaftNode } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
-import { block, eventually, newFolder, quiet, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
+import { block, newFolder, quiet, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
 import * as middleware from '../../../middleware/src/index.ts';
 import { joinCluster } from '../../src/index.ts';
 import { listenIn } from '../../src/local/address.ts';
@@ -29,7 +29,8 @@ describe.each(['member', 'sharer', 'endpoints', 'test cluster'])('the service AP
   let owner;
   let cluster;
   beforeAll(async () => {
-    const [dir, [adminPort]] = [newFolder(), await freePorts(1)];
+    const dir = newFolder();
+    const [adminPort] = await freePorts(1);
     if (shape === 'test cluster') owner = await createTestCluster();
     else owner = await joinCluster({ dir, config: quiet, ...(shape === 'endpoints' && { adminPort }) });
     const options = { sharer: { dir, config: quiet }, endpoints: { endpoints: `127.0.0.1:${adminPort}` } }[shape];
@@ -131,12 +132,13 @@ describe("Forge's usage examples", async () => {
     expect((await through(addLeaderHeader(b))).headers.get('x-consensus-leader-id')).toBe('a');
     const location = async () =>
       (await through(requireLeader(b, { mode: 'redirect' }))).response.headers.get('location');
-    await eventually(location).toBe('http://a.example/users');
+    await expect.poll(location).toBe('http://a.example/users');
   });
 
   it('the admin API and monitoring', async () => {
-    for (const path of ['health', 'status', 'nodes', 'leader', 'metrics'])
+    for (const path of ['health', 'status', 'nodes', 'leader', 'metrics']) {
       expect((await fetch(`${admin}/${path}`)).status).toBe(200);
+    }
     expect((await fetch(`${admin}/snapshot`, { method: 'POST' })).status).toBe(200);
     expect(await a.metrics()).toContain('forge_consensus_cluster_size');
   });
@@ -150,10 +152,10 @@ describe("Forge's usage examples", async () => {
     const leaders = [];
     client.on('leader.elected', ({ data }) => leaders.push(data.leaderId));
     await client.transferLeadership('b');
-    await eventually(() => leaders).toEqual(['b']);
+    await expect.poll(() => leaders).toEqual(['b']);
     await b.stepDown();
     expect(b.isLeader).toBe(false);
-    await eventually(() => leaders).toEqual(['b', 'a']);
+    await expect.poll(() => leaders).toEqual(['b', 'a']);
   });
 
   it('adding a member', async () => {
@@ -176,12 +178,12 @@ describe("Forge's usage examples", async () => {
       expect(response.ok, await response.text()).toBe(true);
     };
     await post('transfer-leadership', { target_node_id: 'b' });
-    await eventually(() => b.isLeader).toBe(true);
+    await expect.poll(() => b.isLeader).toBe(true);
     await c.stop();
     await post('remove-node', { node_id: 'c' });
     const joining = joinCluster({ ...options[2], dir: newFolder() });
     // The request waits only a few seconds for the node to be reachable, and a busy machine takes longer to start it.
-    await eventually(() => isListening(ports[2])).toBe(true);
+    await expect.poll(() => isListening(ports[2])).toBe(true);
     [c] = await Promise.all([joining, post('add-node', { node_id: 'c', address: '127.0.0.1', port: ports[2] })]);
     expect(await c.kv.get('user:123')).toMatchObject({ value: 'Alice' });
   });
@@ -216,9 +218,9 @@ it('keeps its listeners when the member moves to this process', async () => {
   const heard = [];
   for (const type of ['leader.elected', 'snapshot.completed']) sharer.on(type, () => heard.push(type));
   await owner.stop();
-  await eventually(() => heard).toContain('leader.elected');
+  await expect.poll(() => heard).toContain('leader.elected');
   await sharer.snapshot();
-  await eventually(() => heard).toContain('snapshot.completed');
+  await expect.poll(() => heard).toContain('snapshot.completed');
 });
 
 it('with a member of version 0.2.0, getters work, and stats() fails with RAFT_UNSUPPORTED_VERSION', async () => {

@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
 import { Writable } from 'node:stream';
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import winston from 'winston';
-import { eventually, newFolder, program } from '../../../../tooling/vitest/member-setting.ts';
+import { newFolder, program } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
 
 const requireIn = (name: string) => createRequire(new URL(`../../../${name}/package.json`, import.meta.url));
@@ -66,7 +66,7 @@ it.each(
     config: unsynced,
     logger: create((text) => messages.push(text)),
   });
-  await eventually(() => messages.join()).toContain(warning);
+  await expect.poll(() => messages.join()).toContain(warning);
 });
 
 it('writes to the process.stderr that pm2 has replaced', async () => {

@@ -1,10 +1,10 @@
 import { queue } from '@raft/coordination';
 import { createTestCluster } from '@raft/node/testing';
 import { describe, expect, it } from 'vitest';
+import { times } from '../../../../tooling/vitest/lists.ts';
 import { seededRandom } from '../../../../tooling/vitest/random.ts';
 
 const wait = (kv, ms) => new Promise((resolve) => kv.clock.setTimer(resolve, ms));
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 const add = (kv, key) => kv.update(key, (value = 0) => value + 1);
 
 describe('a slow report on busy accounts', () => {

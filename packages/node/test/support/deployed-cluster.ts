@@ -79,7 +79,8 @@ export class DeployedCluster {
   }
 
   at(i) {
-    const [node, made] = [this.nodes[i], this.definitions[i]];
+    const node = this.nodes[i];
+    const made = this.definitions[i];
     return made.client(this.form === 'machines' ? machineNode(node, 'seats', { made }) : node);
   }
 

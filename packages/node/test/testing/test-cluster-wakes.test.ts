@@ -2,9 +2,8 @@
 
 import { queue } from '@raft/coordination';
 import { expect, it } from 'vitest';
+import { range } from '../../../../tooling/vitest/lists.ts';
 import { createTestCluster } from '../../src/testing/index.ts';
-
-const range = (length) => Array.from({ length }, (_, n) => n);
 
 it('advance runs all jobs that fall due at one instant, however many wake-ups they take', async () => {
   await using cluster = await createTestCluster();
@@ -20,7 +19,8 @@ it('advance runs all jobs that fall due at one instant, however many wake-ups th
 
 it('advance runs the jobs that a scheduled job pushes to a queue with a rate limit', async () => {
   await using cluster = await createTestCluster({ now: '2030-01-01T00:05:00Z' });
-  const [digests, mails] = [queue(cluster.kv, 'digests'), queue(cluster.kv, 'mails')];
+  const digests = queue(cluster.kv, 'digests');
+  const mails = queue(cluster.kv, 'mails');
   await mails.setLimits({ rate: { limit: 10, windowMs: 1_000 } });
   let sent = 0;
   mails.work(() => void sent++, { concurrency: 10 });

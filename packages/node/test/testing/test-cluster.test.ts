@@ -106,7 +106,8 @@ describe('advance', () => {
   it('aborts the signal of a self-renewing lease that was revoked, and keeps renewing a lease after a manual keepAlive', async () => {
     await using cluster = await createTestCluster();
     const grant = () => cluster.kv.grant({ ttlMs: 1_000, renew: true });
-    const [revoked, kept] = [await grant(), await grant()];
+    const revoked = await grant();
+    const kept = await grant();
     await cluster.advance(hour);
     await cluster.addProcess().kv.revoke(revoked.id);
     await kept.keepAlive();

@@ -2,7 +2,7 @@ import { Agent, get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { eventually, newFolder, program, quiet } from '../../../../tooling/vitest/member-setting.ts';
+import { newFolder, program, quiet } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
 import { adminSocket } from '../../src/local/operator.ts';
 
@@ -61,7 +61,7 @@ it('a process reports no leader while the process that owns their shared directo
   const change = changes.next();
   await sharer.kv.set('other', 1);
   owner.signal('SIGSTOP');
-  await eventually(() => sharer.leader).toBe(null);
+  await expect.poll(() => sharer.leader).toBe(null);
   const written = sharer.kv.set('k', 1);
   owner.signal('SIGCONT');
   await written;

@@ -76,7 +76,8 @@ export function parseLists(bytes: Buffer): RevocationList[] {
     if (lists.length === maxLists) throw new Error(`it holds more than the limit of ${maxLists} lists`);
     lists.push(new RevocationList(element));
   }
-  if (lists.length === 0)
+  if (lists.length === 0) {
     throw new Error(bytes.length === 0 ? 'it is empty' : 'it holds no list as PEM, DER or base64');
+  }
   return lists;
 }

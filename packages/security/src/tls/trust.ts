@@ -50,8 +50,9 @@ export class Trust {
     this.#usesSystemRoots = ca === undefined;
     this.authorities = certificateBlocks(ca ?? '').map((block) => {
       const authority = new X509Certificate(block);
-      if (block.startsWith('-----BEGIN TRUSTED') || isSelfSigned(authority))
+      if (block.startsWith('-----BEGIN TRUSTED') || isSelfSigned(authority)) {
         this.#anchors.add(authority.fingerprint256);
+      }
       return authority;
     });
   }

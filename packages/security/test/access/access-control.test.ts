@@ -91,7 +91,8 @@ describe('an address that sends wrong tokens', () => {
   });
 
   it('never blocks a token that is too long to guess', () => {
-    const [long, short] = ['x'.repeat(32), 'x'.repeat(31)];
+    const long = 'x'.repeat(32);
+    const short = 'x'.repeat(31);
     const authenticator = tokenAuthenticator({ apiKey: long, tokens: [{ token: short, role: 'read', name: 'short' }] });
     const { outcome } = setUp({ authenticator });
     for (let n = 0; n < 200; n++) outcome(guess(n));

@@ -5,8 +5,10 @@ import { RaftNode } from '@raft/core';
 import { decryptBackup, encryptBackup, encryptionKeyId } from '@raft/security';
 import { describe, expect, it } from 'vitest';
 
-const [key, otherKey] = ['ab'.repeat(32), 'cd'.repeat(32)];
-const [header, segment] = [64, 65_536 + 16];
+const key = 'ab'.repeat(32);
+const otherKey = 'cd'.repeat(32);
+const header = 64;
+const segment = 65_536 + 16;
 
 function streamOf(bytes: Buffer, chunk = 9_999) {
   const count = Math.ceil(bytes.length / chunk);
@@ -23,7 +25,8 @@ it.each([0, 1, 65_535, 65_536, 65_537, 200_000])('%i bytes come back, encrypted 
 
 it('neither the content nor a repetition shows', async () => {
   const plain = Buffer.alloc(2 * 65_536, 'password');
-  const [one, two] = [await encrypt(plain), await encrypt(plain)];
+  const one = await encrypt(plain);
+  const two = await encrypt(plain);
   const starts = [one, two].flatMap((bytes) =>
     [0, segment].map((at) => bytes.toString('hex', header + at, header + at + 16)),
   );

@@ -40,7 +40,8 @@ async function startNode(storage: EncryptedStorage): Promise<RaftNode<string, nu
 it('a node serves during a rekey, restarts with only the new key, and stores no plaintext', async () => {
   const directory = temporaryDirectory();
   const path = join(directory, 'raft.db');
-  const [first, second] = ['01'.repeat(32), '02'.repeat(32)];
+  const first = '01'.repeat(32);
+  const second = '02'.repeat(32);
   const open = (key: string): EncryptedStorage => encryptedStorage(sqliteStorage({ path }), { key });
   const storage = open(first);
   const node = await startNode(storage);

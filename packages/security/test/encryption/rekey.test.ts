@@ -148,7 +148,9 @@ describe('rekeying', () => {
     const results: Promise<void>[] = [];
     while (!isDone) {
       const n = (writes * 379) % 997;
-      const [changed, removed, inRange] = [`old-${n}`, `old-${n + 1}`, `old-${n + 2}`];
+      const changed = `old-${n}`;
+      const removed = `old-${n + 1}`;
+      const inRange = `old-${n + 2}`;
       const value = `new ${writes++}`;
       results.push(
         store.set(text(changed), text(value)),

@@ -54,7 +54,8 @@ describe('an encrypted record', () => {
   });
 
   it('gets a new subkey when the nonce counter is exhausted', () => {
-    const [encryptor, decryptor] = [new Encryptor(new MasterKey(key), 2), new Decryptor(keyring)];
+    const encryptor = new Encryptor(new MasterKey(key), 2);
+    const decryptor = new Decryptor(keyring);
     const records = Array.from({ length: 5 }, (_, n) => encryptor.seal(text('a'), text(`${n}`)));
     const heads = records.map((record) => record.toString('hex', 0, 24));
     // The pair of subkey and counter must never repeat.
@@ -64,7 +65,8 @@ describe('an encrypted record', () => {
   });
 
   it('is rejected under another record key, and with any bit flipped', () => {
-    const [encryptor, decryptor] = [new Encryptor(new MasterKey(key)), new Decryptor(keyring)];
+    const encryptor = new Encryptor(new MasterKey(key));
+    const decryptor = new Decryptor(keyring);
     const record = encryptor.seal(text('a'), text('value'));
     expect(decryptor.open(text('b'), record)).toBeUndefined();
     for (let at = 0; at < record.length; at++) {

@@ -102,8 +102,9 @@ class TextState<C, R, Q, A> {
       mapStrings(query, (text) => (this.texts.has(text) ? text + this.ending : text)),
     );
     const lines: string[] = [];
-    for (const query of [...queries, ...extended])
+    for (const query of [...queries, ...extended]) {
       lines.push(await resultOf(() => machine.query(query)).catch(() => 'fails'));
+    }
     return [...lines, `the digest ${digestOf(machine)}`].join('\n');
   }
 }

@@ -40,7 +40,8 @@ describe('cached session results', () => {
   });
 
   it.each([null, {}])('follow the same rule if the snapshot is corrupted while the node runs: %o', (application) => {
-    const [entries, chunk] = [block(1, 5), { type: 'set', key: 'd', value: Buffer.from('chunk') }];
+    const entries = block(1, 5);
+    const chunk = { type: 'set', key: 'd', value: Buffer.from('chunk') };
     const { disk } = diskWith(entries, chunk);
     disk.application = application;
     disk.rot(entries.key, new Rng(1, 'damage'));
@@ -69,7 +70,8 @@ function diskWith(...ops: DiskOp[]): { disk: Disk; complaints: string[] } {
 
 /** Empty entries of term 1, as the engine lays them out in a record. */
 function block(first: number, last: number): DiskOp {
-  const [headerBytes, entryBytes] = [44, 6];
+  const headerBytes = 44;
+  const entryBytes = 6;
   const count = last - first + 1;
   const value = Buffer.alloc(headerBytes + count * entryBytes);
   value.writeBigUInt64LE(BigInt(first), 8);

@@ -7,7 +7,8 @@ import { runFormation } from '../../src/simulator/index.js';
 const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? rounds(8));
 
 it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 60_000 * seeds }, async () => {
-  let [crashes, splits] = [0, 0];
+  let crashes = 0;
+  let splits = 0;
   for (let seed = 9_001; seed <= 9_000 + seeds; seed++) {
     const result = await runFormation(seed, { engine, wire });
     expect({ seed, violation: result.violation }).toEqual({ seed, violation: null });

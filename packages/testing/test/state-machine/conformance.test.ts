@@ -167,7 +167,8 @@ describe('on an asynchronous database, the kit', () => {
   ])('passes a stream that %s only because the delay makes it miss an event', async (_, missed) => {
     class Listens extends Remote {
       async *snapshot() {
-        const [source, text] = [new EventEmitter(), this.captured()];
+        const source = new EventEmitter();
+        const text = this.captured();
         setImmediate(() => {
           source.emit('open');
           setImmediate(() => source.emit('data', text));

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, never, quiet, times } from '../../support/queues.ts';
+import { alone, never, quiet } from '../../support/queues.ts';
 
 const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
 const fillTo = async ({ kv }, share) => kv.setLimits({ quotaBytes: Math.ceil((await kv.usage()).bytes / share) });

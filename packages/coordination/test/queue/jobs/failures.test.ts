@@ -1,9 +1,10 @@
 import { RaftError } from '@raft/core';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after, clock, until } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue, UnrecoverableError } from '../../../src/index.ts';
-import { alone, mortalKv, never, outcomeOf, quiet, reasonOf, times, untilAborted } from '../../support/queues.ts';
+import { alone, mortalKv, never, outcomeOf, quiet, reasonOf, untilAborted } from '../../support/queues.ts';
 
 describe('a job that crashes its process', () => {
   it.each([
@@ -33,8 +34,9 @@ describe('a job that crashes its process', () => {
         current.kill();
         start();
       };
-      for (const name of ['q', 'other'])
+      for (const name of ['q', 'other']) {
         queue(current.kv, name, { ackWithinMs: 1_000 }).work(handler, { concurrency: 10, ...quiet });
+      }
     };
     start();
     await after(20_000);

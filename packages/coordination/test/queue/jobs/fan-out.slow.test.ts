@@ -1,8 +1,9 @@
 import { RaftError } from '@raft/core';
 import { expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, quiet, times } from '../../support/queues.ts';
+import { alone, quiet } from '../../support/queues.ts';
 
 const customers = times(1_500, (i) => i);
 
@@ -10,7 +11,8 @@ const customers = times(1_500, (i) => i);
 async function fanOut(handler, attempts = 2) {
   await using one = await alone({ attempts, backoff: 5_000 });
   await one.kv.setLimits({ quotaBytes: 1_200_000 });
-  const [mails, received] = [queue(one.kv, 'mails'), customers.map(() => 0)];
+  const mails = queue(one.kv, 'mails');
+  const received = customers.map(() => 0);
   mails.work(({ value }) => after(1_000).then(() => void received[value]++), { concurrency: 500, ...quiet });
   one.jobs.work((job) => handler(job, mails), quiet);
   const id = await one.jobs.push('May');

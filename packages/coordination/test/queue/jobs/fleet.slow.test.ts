@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after, clock } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, mortalKv, never, quiet, reportUncaught, times, untilAborted } from '../../support/queues.ts';
+import { alone, mortalKv, never, quiet, reportUncaught, untilAborted } from '../../support/queues.ts';
 
 const names = ['mails', 'images'];
-const [concurrency, jobMs, restartMs, loadMs] = [4, 2_000, 1_000, 80_000];
+const concurrency = 4;
+const jobMs = 2_000;
+const restartMs = 1_000;
+const loadMs = 80_000;
 const options = { ackWithinMs: 4_000, runTimeoutMs: 3_000, backoff: 500 };
 
 /** Each job is an ordinary one, except at these positions in its queue. */
@@ -29,10 +33,11 @@ it('worker processes stay busy and every job ends, despite kills, deploys, and j
     };
     const perform = async (job) => {
       if (job.value === 'kills') void after(100).then(() => process.exit('kill'));
-      if (job.value === 'stops')
+      if (job.value === 'stops') {
         void after(100)
           .then(reportUncaught)
           .then(() => process.exit('stop'));
+      }
       await Promise.race([after(jobMs), untilAborted(job)]);
       await job.ack({ then: [{ type: 'increment', key: 'done' }] });
     };
@@ -53,8 +58,9 @@ it('worker processes stay busy and every job ends, despite kills, deploys, and j
   async function push(count) {
     const first = pushed;
     pushed += count;
-    for (const [i, jobs] of queues.entries())
+    for (const [i, jobs] of queues.entries()) {
       await jobs.pushMany(times(count, (n) => oddJobs[names[i]][first + n] ?? 'fine'));
+    }
   }
 
   async function disturb() {

@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after, clock, until } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { listQueues, queue } from '../../../src/index.ts';
-import { alone, drain, never, outcomeOf, quiet, reasonOf, times } from '../../support/queues.ts';
+import { alone, drain, never, outcomeOf, quiet, reasonOf } from '../../support/queues.ts';
 
 describe('push', () => {
   it('adds no second job with a dedupeKey until the first is finished or dead', async () => {
@@ -124,7 +125,8 @@ describe('a late acknowledgement', () => {
     await using one = await alone({ ackWithinMs: 100, attempts: 1 });
     const { jobs, kv } = one;
     await jobs.pushMany([1, 2], { each: (value) => value === 2 && { group: 'g' } });
-    const [free, grouped] = [await jobs.take(), await jobs.take()];
+    const free = await jobs.take();
+    const grouped = await jobs.take();
     await after(200);
     const then = [{ type: 'increment', key: 'n' }];
     expect(await free.ack({ then })).toBe(true);
@@ -141,7 +143,8 @@ describe('a transaction', () => {
     const { jobs, kv } = one;
     const next = queue(kv, 'next');
     await Promise.all([jobs.push(1), kv.set('text', 'x')]);
-    const [late, current] = [await jobs.take(), await jobs.take()];
+    const late = await jobs.take();
+    const current = await jobs.take();
     const then = [{ type: 'increment', key: 'n' }, next.pushStep(Buffer.of(7), { priority: 1 })];
     await expect(current.ack({ then: [...then, { type: 'increment', key: 'text' }] })).rejects.toThrow(
       'not an integer',
@@ -321,7 +324,8 @@ describe('control', () => {
   it('limits the concurrency and the rate of all workers together', { tags: ['variant'] }, async () => {
     await using one = await alone();
     const starts = [];
-    let [active, most] = [0, 0];
+    let active = 0;
+    let most = 0;
     const handler = async () => {
       starts.push(clock.now());
       most = Math.max(most, ++active);

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after, clock, until } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, drain, never, quiet, reasonOf, times, untilAborted } from '../../support/queues.ts';
+import { alone, drain, never, quiet, reasonOf, untilAborted } from '../../support/queues.ts';
 
 describe('finished()', () => {
   it('rejects with the reason unknown for a job of another queue, or a job whose keys were deleted', async () => {
@@ -65,8 +66,9 @@ it('runAt delays a job until that date, and is rejected if it is not a valid Dat
   await one.jobs.push(1, { runAt });
   await one.jobs.take();
   expect(Math.floor((clock.wallNow() - runAt.getTime()) / 100)).toBe(0);
-  for (const wrong of [5_000, 'tomorrow', new Date(Number.NaN)])
+  for (const wrong of [5_000, 'tomorrow', new Date(Number.NaN)]) {
     await expect(one.jobs.push(1, { runAt: wrong })).rejects.toThrow('runAt must be a valid Date');
+  }
   await expect(one.jobs.push(1, { runAt, delayMs: 1 })).rejects.toThrow('either');
 });
 

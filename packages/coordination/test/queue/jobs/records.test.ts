@@ -1,14 +1,16 @@
 import { RaftError } from '@raft/core';
 import { describe, expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
 import { clock } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { listQueues, queue } from '../../../src/index.ts';
-import { alone, drain, reasonOf, times } from '../../support/queues.ts';
+import { alone, drain, reasonOf } from '../../support/queues.ts';
 
 it('get shows the options of a job and its last failure', async () => {
   await using one = await alone();
   const options = { id: 'a', priority: 2, attempts: 3, group: 'g', dedupeKey: 'd', maxStalls: 1, runTimeoutMs: 9 };
-  const [value, now] = ['x'.repeat(100_000), clock.wallNow()];
+  const value = 'x'.repeat(100_000);
+  const now = clock.wallNow();
   await one.jobs.push(value, options);
   const job = await one.jobs.take();
   expect((await one.jobs.get('a')).worker).toContain(String(process.pid));

@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, outcomeOf, reasonOf, times } from '../../support/queues.ts';
+import { alone, outcomeOf, reasonOf } from '../../support/queues.ts';
 
 const MiB = 1024 * 1024;
 const week = { completed: { maxAgeMs: 7 * 86_400_000 } };
@@ -61,7 +62,8 @@ describe('a retention', () => {
 
   it("at application version 6 keeps custom ids in preference to another queue's results, except the latest few", async () => {
     const { kv } = await mapWith(200_000, 6);
-    const [payments, reports] = [queue(kv, 'payments'), queue(kv, 'reports')];
+    const payments = queue(kv, 'payments');
+    const reports = queue(kv, 'reports');
     for (const jobs of [payments, reports]) await jobs.setRetention(week);
     await complete(payments, 180);
     await complete(reports, 20, 5_000);
@@ -104,7 +106,8 @@ describe('a retention', () => {
     await using one = await alone();
     await one.kv.setLimits({ quotaBytes: 100_000 });
     await one.jobs.setRetention(week);
-    const [onError, completed] = [vi.fn(), []];
+    const onError = vi.fn();
+    const completed = [];
     void outcomeOf(
       (async () => {
         for await (const { type, id } of one.jobs.events()) if (type === 'completed') completed.push(id);
@@ -127,7 +130,8 @@ describe.each([
     'in a full map, the version decides whether custom job ids outlast the results of another queue with the retention %j',
     async (retention) => {
       const { kv } = await mapWith(MiB, version);
-      const [payments, previews] = [queue(kv, 'payments'), queue(kv, 'previews')];
+      const payments = queue(kv, 'payments');
+      const previews = queue(kv, 'previews');
       await payments.setRetention(week);
       await previews.setRetention(retention);
       await complete(payments, 200);
@@ -149,7 +153,8 @@ describe.each([
 describe.each([{ completed: null }, week])("when another queue's ids fill the map, a queue with %j", (retention) => {
   async function fullMap(version) {
     const map = await mapWith(MiB, version);
-    const [webhooks, invoices] = [queue(map.kv, 'webhooks'), queue(map.kv, 'invoices')];
+    const webhooks = queue(map.kv, 'webhooks');
+    const invoices = queue(map.kv, 'invoices');
     await webhooks.setRetention(week);
     await invoices.setRetention(retention);
     await complete(webhooks, 1_600);

@@ -21,7 +21,8 @@ function calendar() {
 it('a schedule pushes at each tick until it is removed', async () => {
   await using one = await alone();
   await one.jobs.schedule('customer/7', '*/2 * * * * *', Buffer.of(7), { priority: 3 });
-  const [first, second] = [await one.jobs.take(), await one.jobs.take()];
+  const first = await one.jobs.take();
+  const second = await one.jobs.take();
   expect(second).toMatchObject({
     value: Buffer.of(7),
     schedule: { id: 'customer/7', tick: first.schedule.tick + 2_000 },

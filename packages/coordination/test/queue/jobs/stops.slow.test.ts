@@ -3,11 +3,14 @@
  * goals.
  */
 import { expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after, clock } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, mortalKv, quiet, reportUncaught, times, untilAborted } from '../../support/queues.ts';
+import { alone, mortalKv, quiet, reportUncaught, untilAborted } from '../../support/queues.ts';
 
-const [s, min, hour] = [1_000, 60_000, 3_600_000];
+const s = 1_000;
+const min = 60_000;
+const hour = 3_600_000;
 
 /**
  * Workers under a supervisor. A job is `{ ms, poison?, resumes? }`, and a poison job ends its process after `ms`. The
@@ -15,14 +18,17 @@ const [s, min, hour] = [1_000, 60_000, 3_600_000];
  */
 async function fleetOf(workers, concurrency) {
   const one = await alone();
-  const [processes, workedMs, done] = [new Set(), new Map(), new Set()];
+  const processes = new Set();
+  const workedMs = new Map();
+  const done = new Set();
   const fleet = { ...one, restarts: 0, done, restart, timeUntil, isEmpty: async () => (await one.jobs.size()) === 0 };
 
   function start() {
     const process = mortalKv(one);
     const handler = async (job) => {
       const { ms, poison, resumes } = job.value;
-      const [startedAt, before] = [clock.now(), resumes ? (workedMs.get(job.id) ?? 0) : 0];
+      const startedAt = clock.now();
+      const before = resumes ? (workedMs.get(job.id) ?? 0) : 0;
       const aborted = untilAborted(job);
       await Promise.race([after(ms - before), aborted]).finally(() =>
         workedMs.set(job.id, before + clock.now() - startedAt),
@@ -47,8 +53,9 @@ async function fleetOf(workers, concurrency) {
 
   async function timeUntil(isMet) {
     const startedAt = clock.now();
-    while (!(await isMet()) && clock.now() - startedAt < 8 * hour)
+    while (!(await isMet()) && clock.now() - startedAt < 8 * hour) {
       await after(clock.now() - startedAt < min ? 5 * s : min);
+    }
     return clock.now() - startedAt;
   }
 

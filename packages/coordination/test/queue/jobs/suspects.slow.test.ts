@@ -1,9 +1,10 @@
 import { KvStateMachine } from '@raft/kv';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after, until } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
-import { alone, mortalKv, never, quiet, reportUncaught, times, untilAborted } from '../../support/queues.ts';
+import { alone, mortalKv, never, quiet, reportUncaught, untilAborted } from '../../support/queues.ts';
 
 /** Lets the claims of the first `count` jobs expire `stalls` times. */
 async function stall(kv, count, stalls, name = 'q') {
@@ -56,8 +57,9 @@ describe('a job suspected of crashing its worker', () => {
       for (const jobs of queues) await jobs.pushMany(['suspect', 'suspect']);
       for (const name of ['q', 'other']) await stall(one.kv, 2, stalls, name);
       let suspects = 0;
-      for (const jobs of queues)
+      for (const jobs of queues) {
         jobs.work(({ value }) => value === 'suspect' && ++suspects && never(), { concurrency: 5, ...quiet });
+      }
       await after(1_000);
       for (const jobs of queues) await jobs.finished(await jobs.push('fine'), { timeoutMs: 10 });
       await after(30_000);

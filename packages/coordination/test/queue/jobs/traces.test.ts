@@ -76,7 +76,8 @@ it('a push in a span succeeds without its trace at application version 3', async
 it('each job run and cron run has its own root span, and inherits no async context from the caller that started the worker', async () => {
   await using one = await alone();
   exporter.reset();
-  const [request, seen] = [new AsyncLocalStorage(), []];
+  const request = new AsyncLocalStorage();
+  const seen = [];
   const handler = () => {
     seen.push(request.getStore());
     request.enterWith('an earlier run');

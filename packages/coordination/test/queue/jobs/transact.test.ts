@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { times } from '../../../../../tooling/vitest/lists.ts';
 import { after } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { lock } from '../../../src/index.ts';
-import { alone, outcomeOf, quiet, times } from '../../support/queues.ts';
+import { alone, outcomeOf, quiet } from '../../support/queues.ts';
 
 const add = (amount) => async (tx) => {
   const total = ((await tx.get('total'))?.value ?? 0) + amount;
@@ -30,8 +31,9 @@ it('writes nothing once another worker has the job, or the job has ended', async
   const late = await one.jobs.take();
   await after(2_000);
   const current = await one.jobs.take();
-  for (const work of [add(1), (tx) => tx.increment('total')])
+  for (const work of [add(1), (tx) => tx.increment('total')]) {
     expect(await outcomeOf(late.transact(work))).toMatchObject({ code: 'RAFT_LEASE_EXPIRED' });
+  }
   expect(await current.transact(add(10))).toBe(10);
   expect(await outcomeOf(current.transact(add(10)))).toMatchObject({ code: 'RAFT_LEASE_EXPIRED' });
   expect([(await one.kv.get('total')).value, await one.jobs.size()]).toEqual([10, 0]);

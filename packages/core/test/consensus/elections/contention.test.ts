@@ -75,7 +75,8 @@ describe.each([true, false])('contention with pre-vote %s', (preVote) => {
 
   it('leader-cycle: a node that has missed a term is elected by its second attempt at the latest', () => {
     const five = ['a', 'b', 'c', 'd', 'e'];
-    const [older, newer] = [logOf([1, 1], { voters: five }), logOf([1, 2], { voters: five })];
+    const older = logOf([1, 1], { voters: five });
+    const newer = logOf([1, 2], { voters: five });
     const base = older.slice(0, 1);
     const cluster = new Cluster({
       voters: five,

@@ -133,8 +133,9 @@ export class Chaos {
       this.asked.delete(key);
       if (index === null) continue;
       this.readsAnswered++;
-      if (index < committed)
+      if (index < committed) {
         throw new Error(`read ${read} on ${id} got ${index}, ${committed} was committed before it`);
+      }
     }
   }
 

@@ -97,7 +97,8 @@ export class Cluster {
   /** Advances time until `done`, at most `limitMs`. Returns whether it became true. */
   advanceUntil(done: () => boolean, limitMs: number): boolean {
     const end = this.now + limitMs;
-    let [steps, at] = [0, this.now];
+    let steps = 0;
+    let at = this.now;
     while (!done()) {
       const next = Math.min(this.schedule.nextAt, ...this.up.map((node) => node.replica.deadline));
       if (next > end) return false;

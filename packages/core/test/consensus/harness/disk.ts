@@ -86,8 +86,9 @@ export class VirtualDisk {
     }
     if (write.truncateFrom !== null) this.truncateFrom(write.truncateFrom);
     for (const block of write.blocks) {
-      if (block.firstIndex !== this.lastIndex + 1)
+      if (block.firstIndex !== this.lastIndex + 1) {
         throw new Error(`the disk got ${block.firstIndex} after ${this.lastIndex}`);
+      }
       records.blocks.push(block);
     }
     if (write.compactTo !== null) this.compactTo(write.compactTo);

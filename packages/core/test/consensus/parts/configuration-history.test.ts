@@ -29,7 +29,9 @@ describe('the configurations of a log, compared with a list as the model', () =>
       fc.property(operations, fc.nat(5), (run, base) => {
         const history = new ConfigurationHistory({ index: base, configuration: configuration(0) });
         let model = [{ index: base, configuration: configuration(0) }];
-        let [last, start, made] = [base, base, 0];
+        let last = base;
+        let start = base;
+        let made = 0;
         for (const step of run) {
           if (step.type === 'append') {
             last += step.gap;

@@ -45,7 +45,8 @@ it("apply gets the leader's wall time", async () => {
 describe('the cluster time of an idle cluster', () => {
   it('does not include the time without a quorum', async () => {
     await using cluster = await clusterOf(['a', 'b']);
-    const [leader, follower] = [await cluster.leader(), await cluster.follower()];
+    const leader = await cluster.leader();
+    const follower = await cluster.follower();
     const before = await timeOn(leader);
     await leader.stop({ graceful: false });
     await after(60_000);
@@ -60,7 +61,8 @@ describe('the cluster time of an idle cluster', () => {
       await using cluster = await clusterOf(['a', 'b', 'c']);
       const leader = await cluster.leader();
       const follower = (await cluster.follower()).nodeId;
-      const [before, started] = [await timeOn(leader), clock.now()];
+      const before = await timeOn(leader);
+      const started = clock.now();
       await after(61_000);
       for (const id of change.startsWith('restart') ? cluster.ids.filter((one) => one !== leader.nodeId) : []) {
         await cluster.node(id).stop();

@@ -107,8 +107,9 @@ describe('a backup restored on one node', () => {
         await after(1_000);
         expect(node.why()).toMatch(/is waiting for a.*addNode/);
       }
-      for (const other of others)
+      for (const other of others) {
         await Promise.all([node.addNode(...placeOf(other)), when === 'after' && cluster.start(other)]);
+      }
       expect((await cluster.node('b').read('total')).value).toBe(3);
     },
   );

@@ -153,8 +153,9 @@ describe('tryVersionChange', () => {
     await using cluster = await deployed();
     await until(() => cluster.errors.length > 0);
     let wakeUps = 0;
-    for (const id of cluster.ids)
+    for (const id of cluster.ids) {
       Object.assign(cluster.database(id), { nextWakeTime: () => wakeUps / 1e6, onWake: () => void wakeUps++ });
+    }
     await add(cluster, 2);
     await after(100);
     // More than one for each heartbeat, although the trials between them fail.

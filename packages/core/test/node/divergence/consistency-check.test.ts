@@ -99,8 +99,9 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
     );
     return { consistencyCheck, stateHash: stateHash as StateHash | undefined };
   });
-  for (const { consistencyCheck, stateHash } of members)
+  for (const { consistencyCheck, stateHash } of members) {
     if (stateHash !== undefined) consistencyCheck.reached(stateHash);
+  }
   for (const end of timers) end();
   return stopped;
 }

@@ -55,8 +55,9 @@ it('a running member names a registry that has failed since, until it responds a
   await using cluster = new TestCluster(ids);
   let failure: string | undefined = 'no response';
   const describe = () => ({ where: 'the zone', advice: 'check it', failure });
-  for (const id of ids)
+  for (const id of ids) {
     await cluster.start(id, { discovery: { ...memoryDiscovery({ registry: new MemoryRegistry() }), describe } });
+  }
   await cluster.node('a').apply({ add: 1 });
   for (const id of ['b', 'c']) await cluster.node(id).stop({ graceful: false });
   await until(() => cluster.node('a').why().includes('the registry does not respond (no response)'));

@@ -22,8 +22,9 @@ it('every change of a node’s health is an event, and names the checks that fai
   let level: HealthLevel = 'healthy';
   const fine = { level: 'healthy', message: 'fine' } as const;
   monitor.start({ printer: () => ({ level, message: 'as told' }), lamp: () => fine });
-  for (level of ['healthy', 'unhealthy', 'unhealthy', 'unhealthy', 'healthy', 'healthy'] as const)
+  for (level of ['healthy', 'unhealthy', 'unhealthy', 'unhealthy', 'healthy', 'healthy'] as const) {
     await monitor.check();
+  }
   expect(seen).toEqual([
     ['health.degraded', { failed: ['printer'] }],
     ['health.unhealthy', { failed: ['printer'] }],

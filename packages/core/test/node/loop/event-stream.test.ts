@@ -25,7 +25,8 @@ it('an event stream that was closed yields no more events', async () => {
 
 it('all readers end when the node closes, after the earlier events', async () => {
   const { events, emit } = emitter();
-  const [waiting, late] = [events.stream(), events.stream()];
+  const waiting = events.stream();
+  const late = events.stream();
   const heard = [waiting.next(), waiting.next(), waiting.next()];
   emit(1);
   events.close();

@@ -72,7 +72,8 @@ describe('a member with leaveOnStop', () => {
     await using fleet = await Fleet.of(3, leaving);
     const transport = memoryTransport({ network: fleet.network, port: 40 });
     await fleet.add(1, { transport });
-    const [send, held] = [transport.send.bind(transport), []];
+    const send = transport.send.bind(transport);
+    const held = [];
     transport.send = (to, message) => message.method === 'depart' && held.push(() => send(to, message));
     fleet.network.isolate('i4');
     const stopped = fleet.node('i4').stop({ timeoutMs: 5_000 });

@@ -14,7 +14,8 @@ const times = (length: number, start: () => Promise<unknown>) => Promise.all(Arr
 const badRelease =
   (lives: number): Step =>
   (fleet) => {
-    const [lifeMs, spreadMs] = [fleet.pick([2_000, 11_000, 20_000]), fleet.pick([0, 3_000, 40_000])];
+    const lifeMs = fleet.pick([2_000, 11_000, 20_000]);
+    const spreadMs = fleet.pick([0, 3_000, 40_000]);
     return times(fleet.pick([2, 3, 5]), async () => {
       for (let life = 0; life < lives; life++) {
         const id = await fleet.deploy();

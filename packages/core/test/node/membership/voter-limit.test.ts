@@ -109,8 +109,9 @@ describe('with maxVoters', () => {
     const nodes = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
     await until(() => nodes.every((node) => node.clusterInfo().totalNodes === 4));
     await after(2_000);
-    for (const node of nodes)
+    for (const node of nodes) {
       expect([(await node.read('total')).value, node.clusterInfo().clusterSize]).toEqual([7, 3]);
+    }
   });
 
   it('a leaver passes its vote on, unless there are more voters than the limit', { tags: ['variant'] }, async () => {

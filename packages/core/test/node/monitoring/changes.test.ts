@@ -17,7 +17,9 @@ it('changes() yields the commands that took effect, from any index on any node, 
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const node = await cluster.follower();
   const { index, term } = await node.apply({ add: 1 });
-  const [past, live, future] = [follow(node, { from: 0 }), follow(node), follow(node, { from: 1_000 })];
+  const past = follow(node, { from: 0 });
+  const live = follow(node);
+  const future = follow(node, { from: 1_000 });
   const session = { id: 's', sequence: 1 };
   await node.applyMany([{ add: -1 }, { add: 2 }]);
   await node.apply({ add: 3 }, { session });

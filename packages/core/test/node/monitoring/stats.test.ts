@@ -168,7 +168,8 @@ describe('clusterInfo()', () => {
 
   it("does not count a member's whole log as lag before its first response to a new leader", async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
-    const [leader, successor] = [await cluster.leader(), await cluster.follower()];
+    const leader = await cluster.leader();
+    const successor = await cluster.follower();
     for (let i = 0; i < 20; i++) await leader.apply({ add: 1 });
     await until(() => leader.clusterInfo().nodes.every(({ lag }) => lag === 0));
     const seen: unknown[] = [];

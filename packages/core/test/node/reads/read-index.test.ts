@@ -168,7 +168,8 @@ describe('on a node that applies slowly', () => {
 
   it.each(reads)('%s sees the writes that another node has acknowledged', async (_, onLeader, read) => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], leased);
-    const [leader, follower] = [await cluster.leader(), await cluster.follower()];
+    const leader = await cluster.leader();
+    const follower = await cluster.follower();
     await follower.apply({ add: 1 });
     const [slow, quick] = onLeader ? [leader, follower] : [follower, leader];
     const machine = cluster.machine(slow.nodeId);
@@ -312,7 +313,9 @@ describe('a leadership task', () => {
   it('is not restarted before it has finished', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
-    let [atOnce, most, runs] = [0, 0, 0];
+    let atOnce = 0;
+    let most = 0;
+    let runs = 0;
     leader.onLeadership(async () => {
       most = Math.max(most, ++atOnce);
       runs++;

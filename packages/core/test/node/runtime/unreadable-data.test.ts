@@ -75,11 +75,12 @@ describe('data that a node cannot read are rejected before anything is written',
       'RAFT_INVALID_CONFIG',
       /wrapper/,
       async (storage) => {
-        for (const { key, value } of await everything(storage))
+        for (const { key, value } of await everything(storage)) {
           await storage.set(
             key,
             value.map((byte) => byte ^ 0x55),
           );
+        }
       },
     ],
   ])('%s', async (_, code, message, change) => {
@@ -260,8 +261,9 @@ describe('a power cut with syncWrites off', () => {
     const { batch } = storage;
     const votes = [];
     storage.batch = (ops, how) => {
-      if (ops.some(({ value }) => value !== undefined && Buffer.from(value).includes('"vote":"a"')))
+      if (ops.some(({ value }) => value !== undefined && Buffer.from(value).includes('"vote":"a"'))) {
         votes.push(how.sync);
+      }
       return batch.call(storage, ops, how);
     };
     await cluster.start('a', { storage });

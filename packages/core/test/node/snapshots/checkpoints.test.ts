@@ -32,7 +32,8 @@ describe('a checkpoint', () => {
 
   it('is reported as such, and a recovery continues from the database', async () => {
     await using cluster = await DatabaseCluster.of('a');
-    const [node, storage] = [cluster.node('a'), cluster.storages.get('a')];
+    const node = cluster.node('a');
+    const storage = cluster.storages.get('a');
     const said = { externalState: { index: 3, bytes: 1_000, note: expect.stringContaining('not in this store') } };
     expect(node.latestSnapshot).toMatchObject(said);
     await node.apply({ add: 1 });
@@ -168,7 +169,8 @@ describe('a copy of a checkpointed state', () => {
 
   it("is not served as a backup if the leader's snapshot has cut it short", async () => {
     await using cluster = await DatabaseCluster.of('a');
-    const [leader, learner] = [cluster.node('a'), await cluster.start('b', { peers: [] })];
+    const leader = cluster.node('a');
+    const learner = await cluster.start('b', { peers: [] });
     await leader.addNode(...placeOf('b'), { learner: true });
     await cluster.total('b');
     cluster.network.isolate('b');
@@ -210,11 +212,13 @@ describe('a copy of a checkpointed state', () => {
 
   it.each(['backup', 'member'])('is not used again once a %s has found it corrupt', async (reader) => {
     await using cluster = await DatabaseCluster.of('a');
-    const [node, storage] = [cluster.node('a'), cluster.storages.get('a')];
+    const node = cluster.node('a');
+    const storage = cluster.storages.get('a');
     await buffer(node.backup());
     await storage.set((await copiesIn(storage))[0].key, Buffer.from('rotten'));
-    if (reader === 'backup')
+    if (reader === 'backup') {
       await expect(buffer(node.backup())).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+    }
     if (reader === 'backup') await RaftNode.verifyBackup(node.backup());
     await cluster.start('b', { peers: [] });
     await node.addNode(...placeOf('b'));
@@ -230,8 +234,9 @@ describe('a copy of a checkpointed state', () => {
     await cluster.addAndSnapshot(1);
     await cluster.node('b').stop({ graceful: false });
     const events = [];
-    for (const type of ['snapshot.started', 'snapshot.completed'])
+    for (const type of ['snapshot.started', 'snapshot.completed']) {
       cluster.node('a').on(type, ({ data }) => events.push(data));
+    }
     await cluster.start('c');
     expect(await cluster.total('c')).toBe(8);
     expect(events).toMatchObject([{ index: 4 }, { index: 4, bytes: expect.toSatisfy((bytes) => bytes > 1_000) }]);

@@ -80,7 +80,8 @@ describe('the snapshot of a persistent state machine', () => {
     ['delays a restore by at most 30 s', 35_000, 1],
   ])('%s', { tags: ['variant'] }, async (_, takesMs, restoresWhileOpen) => {
     await using cluster = await DatabaseCluster.of('abc', Database);
-    const [leader, follower] = [await cluster.leader(), await cluster.follower()];
+    const leader = await cluster.leader();
+    const follower = await cluster.follower();
     const database = cluster.database(follower.nodeId);
     await follower.apply({ add: 1 });
     cluster.network.isolate(follower.nodeId);

@@ -76,7 +76,8 @@ it('an old snapshot stays on disk until the state machine has restored the recei
 
 it('if two snapshots are installed in a row, the first stays on disk until the second is restored', async () => {
   const { store, latest, snapshots } = await bench();
-  const [first, second] = [snapshotAt(9, 2), snapshotAt(12, 2)];
+  const first = snapshotAt(9, 2);
+  const second = snapshotAt(12, 2);
   await store.putChunk(receivedKey(first), 0, Buffer.from('one'));
   snapshots.installing({ install: first } as LogWrite);
   snapshots.installing({ install: second } as LogWrite);

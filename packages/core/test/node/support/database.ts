@@ -73,8 +73,9 @@ export class DatabaseCluster extends TestCluster {
 
   async addAndSnapshot(add: number): Promise<void> {
     await (await this.leader()).apply({ add });
-    for (const node of this.nodes.values())
+    for (const node of this.nodes.values()) {
       if (node.state === 'running') await node.catchUp().then(() => node.snapshot());
+    }
   }
 
   async total(id: string): Promise<number> {

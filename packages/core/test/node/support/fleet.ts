@@ -109,8 +109,9 @@ export class Fleet extends TestCluster {
     storage.batch = async (ops, options) => {
       await batch(ops, options);
       // In steps, so that a hung disk can recover.
-      for (let ms = 0; options?.sync && ms < this.syncMs(id); ms += 500)
+      for (let ms = 0; options?.sync && ms < this.syncMs(id); ms += 500) {
         await after(Math.min(500, this.syncMs(id) - ms));
+      }
     };
     return storage;
   }

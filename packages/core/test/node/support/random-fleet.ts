@@ -48,8 +48,9 @@ export class RandomFleet extends Fleet {
     node.closed.catch((error) => this.problems.push(`${id} has failed: ${error.message}`));
     node.on('cluster.updated', () => this.checkLimit(node));
     const isReady = () => node.catchUp({ timeoutMs: 3_000 }).then(Boolean, () => false);
-    for (const deadline = clock.now() + 70_000; !(await isReady()); await after(50))
+    for (const deadline = clock.now() + 70_000; !(await isReady()); await after(50)) {
       if (clock.now() > deadline) throw new Error(`${id} has not become ready: ${node.why()}`);
+    }
     this.ready.add(id);
     return id;
   }
@@ -105,10 +106,11 @@ export class RandomFleet extends Fleet {
       this.acknowledged.add(total);
       this.lastWriteAt = clock.now();
     };
-    for (; this.isWriting; await after(1_000 * this.random()))
+    for (; this.isWriting; await after(1_000 * this.random())) {
       this.node(this.pick(this.ready))
         ?.apply({ add: 1 }, { timeoutMs: 5_000 })
         .then(acknowledge, () => {});
+    }
   }
 
   private checkLimit(node): void {

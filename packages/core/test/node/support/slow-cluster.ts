@@ -41,11 +41,12 @@ export async function slowCluster(ids = 'abc', options = {}) {
     };
     const keep = (fields, message) => void lines.push({ id, message, ...fields });
     const logger = { ...silentLogger, warn: keep, error: keep, child: () => logger };
-    if (!cluster.storages.has(id))
+    if (!cluster.storages.has(id)) {
       cluster.storages.set(
         id,
         slowed(memoryStorage(), () => syncMs[id] ?? 0),
       );
+    }
     return cluster.start(id, { stateMachine, logger, ...overrides });
   };
   onTestFinished(async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { range } from '../../../../../tooling/vitest/lists.ts';
 import { EntryBlock, memoryTransport, rawCodec, silentLogger } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
@@ -39,8 +40,6 @@ async function start(copiesMessages, tuning = {}) {
   return { cluster, command, expectAll };
 }
 
-const range = (from, count) => Array.from({ length: count }, (_, n) => from + n);
-
 describe.each([
   ['passes objects', false],
   ['copies messages', true],
@@ -56,9 +55,9 @@ describe.each([
         [3, 700],
         [703, 50],
       ]) {
-        await Promise.all(range(from, count).map((n) => node.apply(command(n))));
+        await Promise.all(range(count, from).map((n) => node.apply(command(n))));
       }
-      await expectAll(range(0, 753));
+      await expectAll(range(753));
     });
 
     it('a follower that was away catches up with the original commands', async () => {
@@ -66,22 +65,22 @@ describe.each([
       await using _cluster = cluster;
       const leader = await cluster.leader();
       cluster.network.isolate((await cluster.follower()).nodeId);
-      for (const from of [0, 100, 200]) await Promise.all(range(from, 100).map((n) => leader.apply(command(n))));
+      for (const from of [0, 100, 200]) await Promise.all(range(100, from).map((n) => leader.apply(command(n))));
       cluster.network.heal();
-      await expectAll(range(0, 300));
+      await expectAll(range(300));
       await after(3_000);
-      await expectAll(range(0, 300));
+      await expectAll(range(300));
     });
 
     it('commands that wait for a later batch keep their bytes', async () => {
       const { cluster, command, expectAll } = await start(copies, { replicationBatchSize: 2 });
       await using _cluster = cluster;
       const leader = await cluster.leader();
-      const applied = range(0, 20).map((n) => leader.apply(command(n)));
+      const applied = range(20).map((n) => leader.apply(command(n)));
       await applied[0];
       applied.push(...range(20, 20).map((n) => leader.apply(command(n))));
       await Promise.all(applied);
-      await expectAll(range(0, 40));
+      await expectAll(range(40));
     });
 
     it('a repeated command of a session is recognised', async () => {

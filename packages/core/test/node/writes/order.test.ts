@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { range } from '../../../../../tooling/vitest/lists.ts';
 import { memoryTransport } from '../../../src/index.js';
 import { after, clock } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
 
 const abc = ['a', 'b', 'c'];
 const padding = 'x'.repeat(400);
-const range = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
 /** Three nodes that send at most two of the commands at a time. `network.drops` decides which messages are lost. */
 async function start() {
@@ -18,7 +18,8 @@ async function start() {
     cluster.make(id, { transport });
   }
   await Promise.all(abc.map((id) => cluster.node(id).start()));
-  const [leader, follower] = [await cluster.leader(), await cluster.follower()];
+  const leader = await cluster.leader();
+  const follower = await cluster.follower();
   await follower.barrier();
   const third = abc.find((id) => id !== leader.nodeId && id !== follower.nodeId);
   return { cluster, network, leader, follower, third, [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose]() };
@@ -40,7 +41,7 @@ describe('the commands of a follower keep their order', () => {
     await test.cluster.node(test.third).stop({ graceful: false });
     const transfer = test.leader.transferLeadership(test.third).catch(({ code }) => code);
     await after(1);
-    expect(await addMany(test.follower)).toEqual(range(20));
+    expect(await addMany(test.follower)).toEqual(range(20, 1));
     expect(await transfer).toMatch(/^RAFT_/);
   });
 
@@ -49,7 +50,7 @@ describe('the commands of a follower keep their order', () => {
     const session = test.follower.session();
     await session.apply({ add: 0 });
     test.network.drops = dropsOnce(type, 3);
-    expect(await addMany(session)).toEqual(range(20));
+    expect(await addMany(session)).toEqual(range(20, 1));
   });
 
   it('in a session when the leader appends the commands but loses leadership before replicating them', async () => {
@@ -60,7 +61,7 @@ describe('the commands of a follower keep their order', () => {
     const first = addMany(session);
     await until(() => test.follower.leader === null);
     const second = addMany(session);
-    expect([...(await first), ...(await second)]).toEqual(range(40));
+    expect([...(await first), ...(await second)]).toEqual(range(40, 1));
   });
 
   it('when they require a specific term, and the follower resends a lost command', async () => {
@@ -69,7 +70,7 @@ describe('the commands of a follower keep their order', () => {
     const commands = range(20).map(() => ({ add: 1, padding }));
     const options = { session: { id: 'fenced', sequence: 1 }, term: test.leader.term };
     const results = await test.follower.applyMany(commands, options);
-    expect(results.map(({ value }) => value?.value)).toEqual(range(20));
+    expect(results.map(({ value }) => value?.value)).toEqual(range(20, 1));
   });
 });
 

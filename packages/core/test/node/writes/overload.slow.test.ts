@@ -121,7 +121,8 @@ describe('a command that is too large', () => {
   it("only for the leader is rejected with the leader's limit, and the rest of its batch is applied", async () => {
     await using cluster = new TestCluster(abc);
     for (const id of abc) await cluster.start(id, { maxCommandBytes: id === 'b' ? 1_000 : 100 });
-    const [a, b] = [cluster.node('a'), cluster.node('b')];
+    const a = cluster.node('a');
+    const b = cluster.node('b');
     const leader = await cluster.leader();
     if (leader === b) await b.transferLeadership('a');
     await until(() => b.leader !== null && b.leader !== 'b');

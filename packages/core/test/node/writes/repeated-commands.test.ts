@@ -1,10 +1,10 @@
 /** When a session's command is proposed again, in which order, and with which bytes. */
 import { expect, it } from 'vitest';
+import { range } from '../../../../../tooling/vitest/lists.ts';
 import { codeOf, VirtualCluster } from '../../../../../tooling/write-path/cluster.mjs';
 import { VirtualTime } from '../../../../../tooling/write-path/virtual-time.mjs';
 import * as core from '../../../src/index.js';
 
-const range = (length, from = 0) => Array.from({ length }, (_, i) => from + i);
 const outcomeOf = (call) => call.then(() => 'ok', codeOf);
 
 /** Runs `scenario` on three members, of which `a` leads. */

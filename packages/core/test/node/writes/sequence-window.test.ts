@@ -3,7 +3,9 @@ import { SequenceWindow } from '../../../src/node/writes/sequence-window.js';
 
 it('a session client acknowledges only the sequence numbers below that of its oldest pending command', () => {
   const window = new SequenceWindow(1);
-  const [a, b, c] = [window.take(), window.take(), window.take()];
+  const a = window.take();
+  const b = window.take();
+  const c = window.take();
   expect([a, b, c]).toEqual([1, 2, 3]);
   expect(window.acknowledged).toBe(0);
   window.ended(b, true);

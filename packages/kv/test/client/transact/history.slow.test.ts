@@ -25,10 +25,11 @@ async function perform(program, id, tx, pause) {
   const seen = [];
   for (const { get, range, set, remove } of program) {
     if (get) seen.push((await tx.get(get))?.value);
-    if (range)
+    if (range) {
       seen.push(
         await tx.range(range).then(({ entries, next }) => [entries.map(({ key, value }) => [key, value]), next]),
       );
+    }
     if (set) tx.set(set, id);
     if (remove) tx.delete(remove);
     await pause?.();
@@ -98,10 +99,12 @@ async function violationOf({ calls, commits }) {
   for (const [at, call] of commits.entries()) {
     states.push(new Map(states[at]));
     if (call.outcome === 'failed') return `${call.id} has failed, but committed`;
-    if ((await perform(call.program, call.id, modelOf(states[at + 1]))) !== call.seen)
+    if ((await perform(call.program, call.id, modelOf(states[at + 1]))) !== call.seen) {
       return `${call.id} has read another state`;
-    if (commits.slice(at + 1).some(({ ended }) => ended < call.began))
+    }
+    if (commits.slice(at + 1).some(({ ended }) => ended < call.began)) {
       return `${call.id} is ordered before an earlier call`;
+    }
   }
   // A function without writes must have read a state between its start and its end, and no older one than those before it.
   const placed = commits.map((call, at) => ({ ended: call.ended, at: at + 1 }));

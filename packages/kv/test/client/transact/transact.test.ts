@@ -67,7 +67,8 @@ it('transact writes no log entry if its function only reads or throws, and rejec
   await using cluster = await alone();
   const kv = cluster.kv();
   await kv.set('a', 1);
-  const [before, thrown] = [entriesOf(cluster), { not: 'an error' }];
+  const before = entriesOf(cluster);
+  const thrown = { not: 'an error' };
   const reading = async (tx) => {
     tx.require({ key: 'a', value: 1 });
     return (await tx.range()).entries.length;
@@ -316,7 +317,8 @@ describe('under contention', () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     const hangsAtRerun = (value) => (value === undefined ? 0 : new Promise(() => {}));
-    const [startedAt, calls] = [clock.now(), [add(kv, 'hot'), kv.update('hot', hangsAtRerun), add(kv, 'hot')]];
+    const startedAt = clock.now();
+    const calls = [add(kv, 'hot'), kv.update('hot', hangsAtRerun), add(kv, 'hot')];
     expect(await calls[2]).toBe(2);
     expect(clock.now() - startedAt).toBeLessThan(2_000);
     await expect(calls[1]).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
@@ -338,7 +340,9 @@ describe('under contention', () => {
         }
       };
     const far = (ms) => new KvClient({ apply: delayed('apply', ms), read: delayed('read', ms) }, { clock });
-    const [until, before, commits] = [clock.now() + 6_000, entriesOf(cluster), [0, 0, 0]];
+    const until = clock.now() + 6_000;
+    const before = entriesOf(cluster);
+    const commits = [0, 0, 0];
     const caller = async (kv, process) => {
       for (; clock.now() < until; commits[process]++) await add(kv, 'hot');
     };

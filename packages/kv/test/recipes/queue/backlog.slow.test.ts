@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { LoneMap, times } from '../../../../../tooling/vitest/lone-map.ts';
+import { times } from '../../../../../tooling/vitest/lists.ts';
+import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 const value = { to: 'ann.doe.12@example.org' };

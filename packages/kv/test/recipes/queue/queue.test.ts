@@ -53,7 +53,8 @@ function commandsOf(seed: number) {
   const below = (count) => drawBelow(random, count);
   const pick = (list) => list[below(list.length)];
   const maybe = (...values) => pick([undefined, undefined, ...values]);
-  const [ids, deliveries] = [['0'.repeat(16)], [{ id: '0'.repeat(16), token: 1 }]];
+  const ids = ['0'.repeat(16)];
+  const deliveries = [{ id: '0'.repeat(16), token: 1 }];
   const recent = (list) => pick(list.slice(-6));
   const step = (action, fields) => ({ type: 'queue', queue: 'q', action, ...fields });
   const push = () => ({

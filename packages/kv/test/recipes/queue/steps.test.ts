@@ -106,7 +106,8 @@ it('a job that a worker releases back to the queue keeps the error of its earlie
 
 it('a delayed job is listed behind the jobs that were due before it', async () => {
   const map = new QueueMap();
-  const [late, early] = [await map.push({ delayMs: 10 }), await map.push()];
+  const late = await map.push({ delayMs: 10 });
+  const early = await map.push();
   map.wakeAt(10);
   expect(map.query('jobs', { state: 'waiting', limit: 9 }).jobs).toMatchObject([{ id: early }, { id: late }]);
 });
@@ -240,8 +241,9 @@ it("a worker's key counts as an idle worker only with a lease, which an import m
 it('a parked job that succeeds lets two others go at once', async () => {
   const map = new QueueMap();
   await map.kv.setLimits({ quotaBytes: 16 * 1024 * 1024 });
-  for (let i = 0; i < 5; i++)
+  for (let i = 0; i < 5; i++) {
     await map.run('release', { ...(await map.deliver()), delayMs: 1_000, error: 'RAFT_QUOTA_EXCEEDED' });
+  }
   map.wakeAt(1_000);
   expect(map.query('status')).toMatchObject({ waiting: 1, delayed: 4 });
   const [{ id }] = await map.claim();

@@ -57,11 +57,13 @@ export function certificatesCheck(
     }
     logged = problems.map(({ key }) => key);
     // The source of the credentials logs a revocation or a rejection itself.
-    if (having(transport, 'isCertificateRevoked')?.isCertificateRevoked() === true)
+    if (having(transport, 'isCertificateRevoked')?.isCertificateRevoked() === true) {
       problems.push(revoked("this node's certificate"));
+    }
     for (const { name, credentials } of listeners) {
-      if ('current' in credentials && credentials.isRevoked === true)
+      if ('current' in credentials && credentials.isRevoked === true) {
         problems.push(revoked(`the certificate of ${name}`));
+      }
     }
     const ofListeners = [...listeners].map(({ credentials }) =>
       'current' in credentials ? credentials.problem : null,

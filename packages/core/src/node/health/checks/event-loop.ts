@@ -18,8 +18,9 @@ export function eventLoopCheck(
   return () => {
     const delay = delayP99Ms();
     const message = `event-loop delay p99: ${Math.ceil(delay)} ms`;
-    if (delay < Math.min(options.heartbeatIntervalMs, options.electionTimeoutMinMs))
+    if (delay < Math.min(options.heartbeatIntervalMs, options.electionTimeoutMinMs)) {
       return { level: 'healthy', message };
+    }
     const level = delay >= options.electionTimeoutMinMs ? 'unhealthy' : 'degraded';
     const slow = slowCalls?.slowestBlocking;
     // The delay is that of the last two periods.
