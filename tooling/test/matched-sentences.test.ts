@@ -1,6 +1,6 @@
 /**
  * Some packages recognize a message of another package by its words. Releases mix in a cluster, so such words are an
- * interface: keep them. If you match a further message, add its row here.
+ * interface: keep them. Match a further message in your package's `released-wording.ts`, and add its row here.
  */
 import ts from 'typescript';
 import { expect, test } from 'vitest';
@@ -14,23 +14,23 @@ type Row = readonly [phrase: string, producer: string, consumer: string, matcher
 
 const operatorWords = 'config/src/node/operator-words.ts';
 const diskReserve = 'core/src/node/limits/disk-reserve.ts';
-const handshake = 'wire/src/handshake/rules.ts';
+const handshake = 'wire/src/released-wording.ts';
 const errorFactories = 'core/src/node/loop/error-factories.ts';
 
 // Consumers that match several sentences, each with its matcher.
-const dryRun = ['cli/src/dry-run.ts', 'rejects writes'] as const;
-const summary = ['admin-http/src/cluster/summary.ts', 'rejects writes'] as const;
-const writeCall = ['client/src/write-call.ts', /[;:] nothing happened.*/] as const;
+const dryRun = ['cli/src/released-wording.ts', 'rejects writes'] as const;
+const summary = ['admin-http/src/released-wording.ts', 'rejects writes'] as const;
+const writeCall = ['client/src/released-wording.ts', /[;:] nothing happened.*/] as const;
 const guessedIds = [
-  'core/src/node/bootstrap/guessed-ids.ts',
+  'core/src/util/released-wording.ts',
   /: ([\w.-]+) is at this address|(?:two nodes claim to be|listens at that address:) ([\w.-]+)/,
 ] as const;
 const peerAgreement = [
-  'core/src/node/bootstrap/peer-agreement.ts',
+  'core/src/util/released-wording.ts',
   /is in cluster |cluster \S+ is at this address|belongs to another cluster/,
 ] as const;
 const notDeployed = [
-  'node/src/machines/not-deployed.ts',
+  'node/src/released-wording.ts',
   /a (?:command's type must be set, cas|query's type must be get, range|watch has no field 'type')/,
 ] as const;
 const identityCases = [
@@ -46,43 +46,43 @@ const rows: readonly Row[] = [
   [
     'event-loop delay',
     'core/src/node/health/checks/event-loop.ts',
-    'admin-http/src/cluster/findings.ts',
+    'admin-http/src/released-wording.ts',
     '<event-loop> delay',
   ],
-  ['asked by the leader', 'core/src/consensus/rules/election.ts', 'admin-http/src/cluster/timeline.ts'],
+  ['asked by the leader', 'core/src/consensus/rules/election.ts', 'admin-http/src/released-wording.ts'],
   [
     'see docs/permissions.md',
     'kv/src/native/errors.ts',
-    'admin-http/src/access/state-calls.ts',
+    'admin-http/src/released-wording.ts',
     /docs\/permissions\.md$/,
   ],
 
   // The command line.
   ['rejects writes, because <the disk is full> (diskReserveBytes)', diskReserve, ...dryRun],
   ['rejects writes, because the disk of', diskReserve, ...dryRun],
-  ['it runs an older release, which makes no reports', 'admin-http/src/cluster/view.ts', 'cli/src/survey.ts'],
+  ['it runs an older release, which makes no reports', 'admin-http/src/cluster/view.ts', 'cli/src/released-wording.ts'],
   [
     '; GET </api>/openapi.json lists',
     'admin-http/src/api.ts',
-    'cli/src/connection/endpoint.ts',
+    'cli/src/released-wording.ts',
     /; GET (\/\S*)\/openapi\.json /,
   ],
   [
     'no response from <http://node>< via a proxy>: <ECONNRESET>',
     'admin-http/src/requests.ts',
-    'cli/src/connection/endpoint.ts',
+    'cli/src/released-wording.ts',
     /from http:.*(other side closed|ECONNRESET|HTTP\/1\.1 protocol)/i,
   ],
-  ['Set keyPassphrase', 'security/src/certificates/read-files.ts', 'cli/src/connection/tls.ts', 'keyPassphrase'],
-  ['the body <is not JSON>', 'middleware/src/read-json.ts', 'cli/src/json-argument.ts', 'the body'],
-  ['in use by another store', 'core/src/storage/errors.ts', 'cli/src/launcher/data-folder.ts', 'in use'],
-  ['raft recover -c FILE', operatorWords, 'cli/src/program.ts', 'raft recover'],
+  ['Set keyPassphrase', 'security/src/certificates/read-files.ts', 'cli/src/released-wording.ts', 'keyPassphrase'],
+  ['the body <is not JSON>', 'middleware/src/read-json.ts', 'cli/src/released-wording.ts', 'the body'],
+  ['in use by another store', 'core/src/storage/errors.ts', 'cli/src/released-wording.ts', 'in use'],
+  ['raft recover -c FILE', operatorWords, 'cli/src/released-wording.ts', 'raft recover'],
 
   // Clients.
-  ['clients connect to', 'admin-http/src/clients/gateway.ts', 'client/src/dial.ts'],
-  ['the node another codec', 'core/src/node/encoding/codecs.ts', 'wire/src/client/values.ts'],
-  ['command<.value>', 'core/src/node/encoding/codecs.ts', 'wire/src/client/values.ts', 'command'],
-  ['the command cannot be serialized', 'core/src/node/encoding/codecs.ts', 'wire/src/client/values.ts', 'command'],
+  ['clients connect to', 'admin-http/src/clients/gateway.ts', 'client/src/released-wording.ts'],
+  ['the node another codec', 'core/src/node/encoding/codecs.ts', 'wire/src/released-wording.ts'],
+  ['command<.value>', 'core/src/node/encoding/codecs.ts', 'wire/src/released-wording.ts', 'command'],
+  ['the command cannot be serialized', 'core/src/node/encoding/codecs.ts', 'wire/src/released-wording.ts', 'command'],
   ['are pending; nothing happened', 'client-server/src/connection.ts', ...writeCall],
   ['are pending; nothing happened', 'client-server/src/service.ts', ...writeCall],
   ['accepts; nothing happened', 'core/src/node/leadership/leader-rpc.ts', ...writeCall],
@@ -95,9 +95,8 @@ const rows: readonly Row[] = [
   ['; nothing happened', 'core/src/util/byte-budget.ts', ...writeCall],
 
   // A bootstrap learns from a refused connection who is at an address.
-  ['<refused: n2> is at this address, not', handshake, ...guessedIds],
+  ['<refused: n2> is at this address', handshake, ...guessedIds],
   ['two nodes claim to be <n1>', handshake, ...guessedIds],
-  [': <n2> is at this address', 'wire/src/transport/tls.ts', ...guessedIds],
   ['listens at that address: <n2>', 'core/src/memory/transport.ts', ...guessedIds],
   ['<n2> is in cluster <other>', handshake, ...peerAgreement],
   ['cluster <other> is at this address', handshake, ...peerAgreement],
@@ -107,11 +106,11 @@ const rows: readonly Row[] = [
   ["a command's type must be set, cas", 'kv/src/requests/command-checks.ts', ...notDeployed],
   ["a query's type must be get, range", 'kv/src/requests/query-checks.ts', ...notDeployed],
   ["<a watch> has no field '<type>'", 'kv/src/checks/fields.ts', ...notDeployed],
-  ['raft recover -c FILE', operatorWords, 'node/src/member/advice.ts', ' -c FILE'],
+  ['raft recover -c FILE', operatorWords, 'node/src/released-wording.ts', ' -c FILE'],
 
   // The conformance tests of stores and transports. Released kits also match what is now in `tooling/`.
   ['in use by another store', 'core/src/storage/errors.ts', '../tooling/vitest/store-kit.ts', /in use/],
-  ['<refused: b> is at this address, not', handshake, ...identityCases],
+  ['<refused: b> is at this address', handshake, ...identityCases],
   ['listens at that address: <b>', 'core/src/memory/transport.ts', ...identityCases],
   [
     'renewed its connection',
@@ -149,8 +148,8 @@ const rows: readonly Row[] = [
 
 /** Only the admin API of the first release produces these, so only the consumer can change. */
 const ofFirstRelease = [
-  ['there is nothing at', 'cli/src/dry-run.ts'],
-  ['Unrecognized key: "command"', 'cli/src/commands/state.ts'],
+  ['there is nothing at', 'cli/src/released-wording.ts'],
+  ['Unrecognized key: "command"', 'cli/src/released-wording.ts'],
 ];
 
 const withoutValues = (phrase: string): string => phrase.replace(/<[^>]*>/g, '<>');

@@ -1,10 +1,11 @@
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
+import { saysNoRoute, saysRejectsWrites } from './released-wording.js';
 
 /** A node of the first release lacks the routes for dry runs, so their checks are left out. */
 export function unlessNoRoute(error: unknown): undefined {
   const { code, message } = RaftError.from(error);
-  if (code !== 'RAFT_NODE_NOT_FOUND' || !message.includes('there is nothing at')) throw error;
+  if (code !== 'RAFT_NODE_NOT_FOUND' || !saysNoRoute(message)) throw error;
 }
 
 /** Rejects unless the caller has the role. */
@@ -17,5 +18,5 @@ export async function checkAcceptsWrites(client: AdminClient, { cluster }: NodeS
   await checkRole(client, 'write');
   const why = await client.why();
   if (!cluster.hasQuorum) throw new RaftError('RAFT_NO_QUORUM', why);
-  if (why.includes('rejects writes')) throw new RaftError('RAFT_STORAGE_UNAVAILABLE', why);
+  if (saysRejectsWrites(why)) throw new RaftError('RAFT_STORAGE_UNAVAILABLE', why);
 }

@@ -1,6 +1,7 @@
 import type { AdminClient, ClusterProblem, ClusterView, MemberView, NodeStatus } from '@raft/admin-http';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Invocation } from './invocation.js';
+import { saysNoReports } from './released-wording.js';
 
 /** A member, with its own current status if it gave one. */
 export interface MemberRow
@@ -61,9 +62,9 @@ export async function survey(invocation: Invocation): Promise<Survey & { readonl
   };
 }
 
-/** Views from releases 0.1.0 to 0.7.0 lack the field. Only this text, which they all have, tells such a member from a silent one. */
+/** Views from releases 0.1.0 to 0.7.0 lack the field. Only a text that they all have tells such a member from a silent one. */
 function makesNoReports(member: MemberView): boolean {
-  return member.makesNoReports ?? member.reason === 'it runs an older release, which makes no reports';
+  return member.makesNoReports ?? saysNoReports(member.reason);
 }
 
 /** A problem quotes the check that it comes from. */

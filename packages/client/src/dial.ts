@@ -7,6 +7,7 @@ import { clientProtocol, type Names, soon } from '@raft/wire/client';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
+import { namesClientPath } from './released-wording.js';
 
 /** Connects to the admin API at `url`. */
 export function dial(url: string, settings: Settings, events: WireEvents, names: Names): Wire {
@@ -83,7 +84,7 @@ async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
     });
   }
   if (problem.code !== 'RAFT_NODE_NOT_FOUND') return RaftError.fromJSON({ ...problem, message: problem.detail });
-  if (problem.detail.includes('clients connect to')) {
+  if (namesClientPath(problem.detail)) {
     return new RaftError('RAFT_INVALID_CONFIG', problem.detail, { fatal: false });
   }
   const next = 'upgrade it. If it is up to date, check the path of the URL, and that a proxy passes WebSockets on';

@@ -2,6 +2,7 @@ import { type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '
 import { fromLogForm, isGeneratedId, openingNumbers } from '@raft/core/internal';
 import { encodeBytes } from '@raft/wire/client';
 import { Call } from './pending.js';
+import { withoutNothingHappened } from './released-wording.js';
 import { Session } from './session.js';
 
 const nothing = Buffer.alloc(0);
@@ -60,7 +61,7 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
     // A rejection by the state machine is a definite outcome, whichever attempt caused it.
     if (known.code === 'RAFT_COMMAND_REJECTED') return known;
     const details = { ...known.details, session: this.session?.id, sequence: this.sequence };
-    const what = known.message.replace(/[;:] nothing happened.*/, '');
+    const what = withoutNothingHappened(known.message);
     const message = known.indeterminate ? known.message : `${what}; the command may have been applied, or may still be`;
     const options = { cause: reason, details, indeterminate: true, fatal: known.fatal };
     return known.code === 'RAFT_TIMEOUT'

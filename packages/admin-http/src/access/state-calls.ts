@@ -9,6 +9,7 @@ import {
   type WatchOptions,
 } from '@raft/core';
 import type { CommandBatch } from '@raft/core/internal';
+import { withCurrentPermissionsPage } from '../released-wording.js';
 import type { Identities, Identity } from './identify.js';
 
 /** Notes the changes of one command. `failed` returns the error for the caller. */
@@ -144,7 +145,6 @@ export class StateCalls {
 function asForbidden(error: unknown): unknown {
   if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_REJECTED') return error;
   if (Object(error.details.reason).code !== 'FORBIDDEN') return error;
-  // The text of a rejection is stored, so it keeps the path that this page once had.
-  const message = error.message.replace(/docs\/permissions\.md$/, 'docs/guides/permissions.md');
+  const message = withCurrentPermissionsPage(error.message);
   return new RaftError('RAFT_FORBIDDEN', message, { details: { index: error.details.index } });
 }

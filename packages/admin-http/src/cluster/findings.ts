@@ -1,4 +1,5 @@
 import type { HealthCheck, MemberReport } from '@raft/core';
+import { beginsWithCheck } from '../released-wording.js';
 import type { ClusterProblem, ClusterView } from './types.js';
 import { listed } from './words.js';
 
@@ -81,7 +82,7 @@ export function findings({ members, hasQuorum }: Pick<ClusterView, 'members' | '
 function problemOf(check: HealthCheck, report: MemberReport): ClusterProblem {
   const { name, message, nextStep, isCustom } = check;
   return {
-    message: message.startsWith(`${name} delay`) ? message : `${name}: ${message}`,
+    message: beginsWithCheck(message, name) ? message : `${name}: ${message}`,
     nextStep,
     runbook: runbookOf(check, report),
     ...(isCustom && { isCustom }),

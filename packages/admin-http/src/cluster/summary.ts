@@ -1,3 +1,4 @@
+import { saysRejectsWrites } from '../released-wording.js';
 import { findings, memberDown, runbookOfCheck } from './findings.js';
 import { writeLatencyOf } from './latency.js';
 import type { ClusterProblem, ClusterView, MemberView } from './types.js';
@@ -19,7 +20,7 @@ export function summaryOf(facts: Facts, why: string): Summary {
     const headline = `${isElectable ? 'No leader' : 'No quorum'}: nothing can be written`;
     return { level: 'critical', headline, problems: [isElectable ? noLeader(facts) : noQuorum(facts), ...problems] };
   }
-  const refusing = members.find(({ id, report }) => id === facts.leader && report?.why.includes('rejects writes'));
+  const refusing = members.find(({ id, report }) => id === facts.leader && saysRejectsWrites(report?.why ?? ''));
   if (refusing !== undefined) return { level: 'critical', headline: 'The leader rejects writes', problems };
   const { stateBytes = 0, quotaBytes = Infinity } = members.find(({ id }) => id === facts.leader)?.report?.stats ?? {};
   if (stateBytes >= quotaBytes) {

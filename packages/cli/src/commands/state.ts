@@ -5,6 +5,7 @@ import { checkAcceptsWrites, checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import { jsonArgument, looksLikeJson } from '../json-argument.js';
+import { saysCommandIsUnknown } from '../released-wording.js';
 import type { Shell } from '../shell.js';
 
 /** `apply TYPE [PAYLOAD]`, or a whole command. */
@@ -18,7 +19,7 @@ async function commandOf(first: string, payload: string | undefined, isRaw: bool
 
 /** A node of the first release rejects the field that carries a whole command. */
 function explainOlderNode(cause: unknown): never {
-  if (!RaftError.from(cause).message.includes('Unrecognized key: "command"')) throw cause;
+  if (!saysCommandIsUnknown(RaftError.from(cause).message)) throw cause;
   const message = 'this node accepts only `raft apply TYPE [PAYLOAD]`; upgrade it to send other commands';
   throw invalidArgument(message, { cause });
 }

@@ -2,6 +2,7 @@ import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
+import { closedOnPlainHttp, prefixIn } from '../released-wording.js';
 
 const defaultPort = 8080;
 const defaultPrefix = '/consensus';
@@ -62,8 +63,7 @@ export async function reach(url: string, clientAt: (url: string) => AdminClient)
     const isForeign = rootError?.details.httpStatus !== undefined;
     if (rootError !== undefined && finalCodes.includes(rootError.code) && !isForeign) throw error;
   }
-  // The node's 404 response names its prefix.
-  const [, prefix = defaultPrefix] = /; GET (\/\S*)\/openapi\.json /.exec(rootError?.message ?? '') ?? [];
+  const prefix = prefixIn(rootError?.message ?? '') ?? defaultPrefix;
   const prefixed = clientAt(url + prefix);
   const status = await prefixed.status().catch((error: unknown) => {
     throw RaftError.from(error).code === 'RAFT_NODE_NOT_FOUND' ? (rootError ?? error) : error;
@@ -83,7 +83,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   ],
   [/wrong version number|packet length too long/i, 'the node does not use TLS: write the endpoint with http://'],
   [
-    /from http:.*(other side closed|ECONNRESET|HTTP\/1\.1 protocol)/i,
+    closedOnPlainHttp,
     'check that this is the port of the admin API; if it uses TLS, pass --cacert or an https:// endpoint',
   ],
 ];

@@ -3,6 +3,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import { levelStorage } from '@raft/storage-level';
+import { saysStoreIsInUse } from '../released-wording.js';
 import { isMember, isObject, type MemberConfig } from './members.js';
 import { messageOf } from './report.js';
 
@@ -113,7 +114,7 @@ async function lock(path: string): Promise<() => Promise<void>> {
   try {
     await storage.open();
   } catch (error) {
-    if (!messageOf(error).includes('in use')) throw error;
+    if (!saysStoreIsInUse(messageOf(error))) throw error;
     throw new Error(`another cluster runs on ${path}. Stop it first, or use other data with --data DIR --port BASE`, {
       cause: error,
     });

@@ -3,6 +3,7 @@
  * checks its commands itself. This file covers queries, and calls through members that lack the state machine.
  */
 import { type ClusterInfo, type NodeInfo, RaftError } from '@raft/core';
+import { saysUnknownToMap } from '../released-wording.js';
 import { notDeployed } from './messages.js';
 
 /**
@@ -30,11 +31,6 @@ export function clusterAsker(clusterInfo: (options: { readonly timeoutMs: number
   };
 }
 
-/**
- * A call for an unknown state machine reaches the map. Every release of the map rejects it with one of these messages.
- */
-const unknownToMap = /a (?:command's type must be set, cas|query's type must be get, range|watch has no field 'type')/;
-
 type CallKind = 'command' | 'query';
 
 /**
@@ -43,10 +39,10 @@ type CallKind = 'command' | 'query';
  * query throws is `RAFT_COMMAND_REJECTED`.
  */
 function hasReachedMap({ code, message, details }: RaftError, kind: CallKind): boolean {
-  if (kind === 'query') return code === 'RAFT_INVALID_COMMAND' && unknownToMap.test(message);
+  if (kind === 'query') return code === 'RAFT_INVALID_COMMAND' && saysUnknownToMap(message);
   const reason: { readonly code?: unknown; readonly problem?: unknown } = Object(details.reason);
   const isInvalid = code === 'RAFT_COMMAND_REJECTED' && reason.code === 'INVALID_COMMAND';
-  return isInvalid && typeof reason.problem === 'string' && unknownToMap.test(reason.problem);
+  return isInvalid && typeof reason.problem === 'string' && saysUnknownToMap(reason.problem);
 }
 
 /**

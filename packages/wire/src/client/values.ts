@@ -1,4 +1,5 @@
 import { type Codec, jsonTextOf, RaftError } from '@raft/core';
+import { aboutValue, withClientCodec } from '../released-wording.js';
 
 /** A command, query, result or list of events. The strings are base64, and `[]` is `undefined`. */
 export type WireValue = readonly [json?: unknown] | { readonly bytes: string } | { readonly encoded: string };
@@ -39,11 +40,10 @@ function encodeJson(name: string, holder: { readonly value: unknown }): string {
     return `[${jsonTextOf(holder)}]`;
   } catch (cause) {
     const { message, details } = RaftError.from(cause);
-    const renamed = (text: unknown): string => String(text).replace('command', name);
-    const advice = renamed(message).replace('the node another codec', 'the node and the client another codec');
+    const advice = withClientCodec(aboutValue(message, name));
     throw new RaftError('RAFT_INVALID_COMMAND', advice, {
       cause,
-      details: details.path === undefined ? {} : { path: renamed(details.path) },
+      details: details.path === undefined ? {} : { path: aboutValue(details.path, name) },
     });
   }
 }

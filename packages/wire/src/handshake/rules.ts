@@ -1,4 +1,5 @@
 import { RaftError, type RaftErrorCode } from '@raft/core';
+import { mismatch } from '../released-wording.js';
 import {
   type Handshake,
   type HandshakeReply,
@@ -40,11 +41,14 @@ export function checkHandshake(hello: Handshake, local: LocalNode): HandshakeRes
     );
   }
   if (hello.clusterId !== local.clusterId) {
-    return refuse('cluster', `${local.nodeId} is in cluster ${local.clusterId}, not in ${hello.clusterId}`);
+    return refuse(
+      'cluster',
+      `${mismatch.memberOfOtherCluster(local.nodeId, local.clusterId)}, not in ${hello.clusterId}`,
+    );
   }
-  if (hello.nodeId === local.nodeId) return refuse('identity', `two nodes claim to be ${local.nodeId}`);
+  if (hello.nodeId === local.nodeId) return refuse('identity', mismatch.sameId(local.nodeId));
   if (hello.targetId !== local.nodeId) {
-    return refuse('target', `${local.nodeId} is at this address, not ${hello.targetId}`);
+    return refuse('target', `${mismatch.otherNode(local.nodeId)}, not ${hello.targetId}`);
   }
   return { accepted: true, version };
 }
@@ -56,8 +60,8 @@ export function checkReply(reply: HandshakeReply, hello: Handshake): HandshakeRe
   if (reply.version < min || reply.version > max) {
     return refuse('version', `version ${reply.version} was chosen, ${range(hello.versions)} offered`);
   }
-  if (reply.clusterId !== hello.clusterId) return refuse('cluster', `cluster ${reply.clusterId} is at this address`);
-  if (reply.nodeId !== hello.targetId) return refuse('target', `${reply.nodeId} is at this address`);
+  if (reply.clusterId !== hello.clusterId) return refuse('cluster', mismatch.otherCluster(reply.clusterId));
+  if (reply.nodeId !== hello.targetId) return refuse('target', mismatch.otherNode(reply.nodeId));
   return { accepted: true, version: reply.version };
 }
 

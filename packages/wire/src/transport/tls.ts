@@ -8,6 +8,7 @@ import nodeTls, {
   TLSSocket,
 } from 'node:tls';
 import { RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
+import { mismatch } from '../released-wording.js';
 import { idIn, isNamed } from './peer-names.js';
 
 /** The current credentials. */
@@ -99,7 +100,7 @@ export function wrongName(
   const parsed = new X509Certificate(certificate.raw);
   if (isNamed(parsed, peerId, peerNames)) return undefined;
   const id = idIn(parsed, peerNames);
-  const found = id === undefined ? '' : `: ${id} is at this address`;
+  const found = id === undefined ? '' : `: ${mismatch.otherNode(id)}`;
   return new Error(`the peer's certificate is not valid for node ${peerId}${found}`);
 }
 

@@ -1,11 +1,6 @@
 import type { DiscoveredNode } from '../../contracts/discovery.js';
+import { otherNodeIn } from '../../util/released-wording.js';
 import type { Place } from '../loop/peer-payloads.js';
-
-/**
- * Matches the connection errors in which the built-in transports report that another node answered than the one that
- * was dialled, and captures that node's id.
- */
-const otherNode = /: ([\w.-]+) is at this address|(?:two nodes claim to be|listens at that address:) ([\w.-]+)/;
 
 const keyOf = ({ address, port }: Place): string => `${address} ${port}`;
 
@@ -19,7 +14,7 @@ export class GuessedIds {
 
   /** Extracts the real node id from the error text of a failed connection to `place`. Returns whether the id is new. */
   learn(place: Place, reason: string): boolean {
-    const [, first, id = first] = otherNode.exec(reason) ?? [];
+    const id = otherNodeIn(reason);
     if (id === undefined || this.stated.get(keyOf(place)) === id) return false;
     this.stated.delete(keyOf(place));
     this.stated.set(keyOf(place), id);

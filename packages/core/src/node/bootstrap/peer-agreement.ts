@@ -2,6 +2,7 @@ import type { ClusterWarning } from '../../api/types.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { backupAdvice } from '../../util/advice.js';
+import { saysOtherCluster } from '../../util/released-wording.js';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probes } from '../identity/probes.js';
@@ -15,9 +16,6 @@ export interface PeerAgreementParts extends NodeContext {
   hasIncarnationMismatch(id: string): boolean;
   onChange(): void;
 }
-
-/** Matches the connection errors in which the built-in transports report that a peer has another cluster id. */
-const otherClusterId = /is in cluster |cluster \S+ is at this address|belongs to another cluster/;
 
 /** Grace period for nodes that are joining or leaving, in maximum election timeouts. */
 const grace = 2;
@@ -70,7 +68,7 @@ export class PeerAgreement {
     const isExpected = [...replica.configuration.members, ...options.peers].some(({ id }) => id === peer);
     const { hasResponded, loss } = probes.of(peer);
     if (!replica.hasCluster || isExpected || hasResponded) return null;
-    const state = otherClusterId.test(loss ?? '') ? 'has a different cluster id' : 'does not respond';
+    const state = saysOtherCluster(loss ?? '') ? 'has a different cluster id' : 'does not respond';
     const message = `${peer} is listed in the registry, but is not a member and ${state}`;
     const nextStep = `unless it is meant to join, ${removalAdvice(options.discovery, 'it')}`;
     return { kind: 'notMember', peer, level: 'notice', message, nextStep };
@@ -80,7 +78,7 @@ export class PeerAgreement {
     const { replica, probes } = this.parts;
     const { report, loss } = probes.of(peer);
     const warning = { kind: 'otherCluster', peer, level: 'degraded' } as const;
-    if (loss !== null && otherClusterId.test(loss)) {
+    if (loss !== null && saysOtherCluster(loss)) {
       const nextStep = 'give all nodes the same clusterId, or correct the address in peers';
       return { ...warning, message: `peer ${peer} belongs to another cluster, with a different cluster id`, nextStep };
     }

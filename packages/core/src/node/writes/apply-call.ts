@@ -3,6 +3,7 @@ import { EntryType, type Proposal } from '../../contracts/entry-block.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { shownNumber } from '../../contracts/shown.js';
+import { withoutNothingHappened } from '../../util/released-wording.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 import type { Burst } from './queue-growth.js';
@@ -86,9 +87,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
    * that the outcome is unknown.
    */
   errorFor(rejection: RaftError): RaftError {
-    return this.uncertain
-      ? unsettled(LeadershipLostError, rejection.message.replace(/; nothing happened.*/, ''))
-      : rejection;
+    return this.uncertain ? unsettled(LeadershipLostError, withoutNothingHappened(rejection.message)) : rejection;
   }
 
   override timeoutError(): RaftError {
