@@ -33,7 +33,8 @@ it('status and members end with the zones, if any member has one', async () => {
 
 it('status has no such column without zones', async () => {
   const { run } = await clusterIn({});
-  expect(['LAG', 'VERSION']).toContain(lastColumn(await run('status'))[0]);
+  // While a member's version is unknown, the last column is that of the versions.
+  await expect.poll(async () => lastColumn(await run('status'))[0]).toBe('LAG');
 });
 
 it('status names a zone with too many voters, and keeps its exit code', async () => {

@@ -29,6 +29,7 @@ export { type Content, contentOf, restoreMarker } from './offline/content.js';
 export { queryFailure, quotesApplication } from './sessions/rejection.js';
 export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';
+export { thrownByPart } from './util/failed-part.js';
 export { heapBytesWithin } from './util/heap-limit.js';
 export { heapSizeWithoutGaps } from './util/heap-size.js';
 export { lateLoad } from './util/late-load.js';

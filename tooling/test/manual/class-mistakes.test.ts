@@ -5,7 +5,7 @@ import { printedProgram } from '../../verify/install/manual.mjs';
 import { bookings, classIn } from './classes.ts';
 
 const printed = printedProgram('accounts.mts', 'state-machine-class.md', 'ts');
-const reader = /const decoder = [\s\S]*?\n {4}\}\n/;
+const reader = /const decoder = [\s\S]*?inside a line'\);\n/;
 const inPlace = [
   ['Object.freeze(account)', 'Object.assign(this.accounts.get(id) ?? {}, account)'],
   ['[...this.accounts.values()]', 'structuredClone([...this.accounts.values()])'],
@@ -79,6 +79,17 @@ it.each([
   ['a digest without the balance', /digest\(\) stayed/, ['crc32(JSON.stringify(account))', 'crc32(account.id)']],
   ['a digest that keeps old records', /digest\(\) differs after a restore/, [' - hashOf(this.accounts.get(id))', '']],
   ['an asynchronous digest', /make it synchronous/, ['digest(): number', 'async digest()']],
+  [
+    'a query that opens a missing account',
+    /query\(\) changes the state/,
+    ['return this.accounts.get(id) ?? null', 'return this.accounts.get(id) ?? this.put(id, { id, balance: 0 })'],
+  ],
+  [
+    'a query that always throws',
+    /threw for every query/,
+    ['return this.accounts.get(id) ?? null', 'return this.acounts.get(id)'],
+  ],
+  ['a snapshot of strings', /must yield bytes/, ['yield Buffer.from(', 'yield String(']],
   ['a plain error', /apply\(\) threw.*stop every node/, ["new CommandRejected('the balance", "new Error('the balance"]],
   ['the clock', /no clock/, ['{ id, balance });', '{ id, balance, hour: Math.floor(Date.now() / 3_600_000) });']],
   [
@@ -101,6 +112,29 @@ it.each([
 
 it.each([
   ['no change'],
+  [
+    'a query that throws for a missing account',
+    [
+      'return this.accounts.get(id) ?? null',
+      "if (!this.accounts.has(id)) throw new Error('none'); return this.accounts.get(id)",
+    ],
+  ],
+  [
+    'answers that show the last index',
+    [
+      'apply({ command }: AppliedEntry<Command>): Account | null {',
+      'at = 0; apply({ command, index }) { this.at = index;',
+    ],
+    ['return this.accounts.get(id) ?? null', 'return { at: this.at, account: this.accounts.get(id) }'],
+    [
+      '    for (const account of accounts) yield',
+      "yield Buffer.from([this.at, ''].join('\\n')); for (const account of accounts) yield",
+    ],
+    [
+      'this.put(account.id, account);',
+      "if (typeof account === 'number') this.at = account; else this.put(account.id, account);",
+    ],
+  ],
   [
     'a reader of the whole text',
     [reader, `for (const line of (await text(snapshot)).split('\\n').slice(0, -1)) ${putLine};\n`],

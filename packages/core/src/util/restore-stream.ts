@@ -8,10 +8,20 @@ export class RestoreStream {
   hasFailed = false;
   readonly chunks: AsyncIterable<Uint8Array>;
   #isResolved = false;
+  #isClosed = false;
 
-  /** @param onLateRead is called for each chunk that is delivered after `resolved` */
+  /** @param onLateRead is called for each chunk that is delivered after `resolved`, unless the reader has closed the stream */
   constructor(source: AsyncIterable<Uint8Array>, onLateRead: () => void) {
-    this.chunks = this.#read(source, onLateRead);
+    const chunks = this.#read(source, onLateRead);
+    // `Readable.from` reads ahead, and a generator queues `return` behind that read. The chunk then reaches nobody.
+    for (const name of ['return', 'throw'] as const) {
+      const close = chunks[name].bind(chunks);
+      chunks[name] = (value: never) => {
+        this.#isClosed = true;
+        return close(value);
+      };
+    }
+    this.chunks = chunks;
   }
 
   /** Call it as soon as `restore` has resolved. */
@@ -24,7 +34,7 @@ export class RestoreStream {
     let isWithReader = false;
     try {
       for await (const chunk of source) {
-        if (this.#isResolved) onLateRead();
+        if (this.#isResolved && !this.#isClosed) onLateRead();
         isWithReader = true;
         yield chunk;
         isWithReader = false;

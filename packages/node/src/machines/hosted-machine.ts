@@ -25,6 +25,7 @@ import {
   type OwnCall,
   RestoreStream,
   type Trials,
+  thrownByPart,
   UnknownCommand,
 } from '@raft/core/internal';
 import {
@@ -91,11 +92,37 @@ export class HostedMachine {
    */
   get isLazy(): boolean {
     const { machine } = this;
-    return !isMethod(machine.nextWakeTime) || (this.supported === 1 && machine.nextWakeTime() === undefined);
+    return !isMethod(machine.nextWakeTime) || (this.supported === 1 && this.#initialWakeTime() === undefined);
+  }
+
+  #initialWakeTime(): number | undefined {
+    try {
+      return this.machine.nextWakeTime!();
+    } catch (cause) {
+      const what = `nextWakeTime() of the state machine failed on the initial state of '${this.name}'`;
+      const message = `${what}: ${RaftError.from(cause).message}. Correct that method`;
+      throw new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause });
+    }
+  }
+
+  /** Throws an error of this state machine on, so that the node's error names the state machine. */
+  readonly #fail = (error: unknown): never => {
+    throw thrownByPart(this.name, error);
+  };
+
+  /** Calls one of the state machine's methods. Its error, also that of a promise, goes through `#fail`. */
+  call<T>(method: (machine: StateMachine) => T): T {
+    try {
+      const result = method(this.machine);
+      // The cast is safe: the new promise has the same value.
+      return isPromiseLike(result) ? (Promise.resolve(result).catch(this.#fail) as T) : result;
+    } catch (error) {
+      return this.#fail(error);
+    }
   }
 
   digest(): string | number | undefined {
-    this.#digest ??= having(this.machine, 'digest')?.digest();
+    this.#digest ??= this.call((machine) => having(machine, 'digest')?.digest());
     return this.#digest;
   }
 
@@ -135,13 +162,17 @@ export class HostedMachine {
       this.#called({ ...call, checksum: 'data' in result ? crc32(result.data ?? '') : 0 });
       return result;
     };
-    const result = machine.apply({ ...entry, command, version });
-    return isPromiseLike(result) ? Promise.resolve(result).then(succeeded) : succeeded(result);
+    try {
+      const result = machine.apply({ ...entry, command, version });
+      return isPromiseLike(result) ? Promise.resolve(result).then(succeeded, this.#fail) : succeeded(result);
+    } catch (error) {
+      return this.#fail(error);
+    }
   }
 
   async wake(entry: EntryContext): Promise<void> {
     this.#called({ part: this.name, kind: 'wake-up' });
-    await having(this.machine, 'onWake')?.onWake({ ...entry, version: this.version });
+    await this.call((machine) => having(machine, 'onWake')?.onWake({ ...entry, version: this.version }));
   }
 
   query(data: Packed): Packed | Promise<Packed> {
@@ -215,14 +246,20 @@ export class HostedMachine {
     this.version = version;
     if (version === previousVersion) return;
     this.#called({ part: this.name, kind: 'migration' });
-    await having(this.machine, 'onVersionChange')?.onVersionChange({ ...entry, version, previousVersion });
+    await this.call((machine) =>
+      having(machine, 'onVersionChange')?.onVersionChange({ ...entry, version, previousVersion }),
+    );
   }
 
   async restore(snapshot: AsyncIterable<Uint8Array>, context: SnapshotContext): Promise<void> {
     await this.#initial?.catch(() => {});
     this.#initial = undefined;
     const stream = new RestoreStream(snapshot, () => this.warnings?.lateRead());
-    await this.machine.restore(stream.chunks, context);
+    try {
+      await this.machine.restore(stream.chunks, context);
+    } catch (error) {
+      this.#fail(error);
+    }
     stream.resolved();
     this.warnings?.restored();
     this.#digest = undefined;

@@ -124,16 +124,13 @@ export class MapWithMachines implements StateMachine {
   }
 
   nextWakeTime(): number | undefined {
-    const time = this.#active.reduce(
-      (least, { machine }) => Math.min(least, wakeTimeOf(machine)),
-      wakeTimeOf(this.map),
-    );
+    const time = this.#active.reduce((least, one) => Math.min(least, one.call(wakeTimeOf)), wakeTimeOf(this.map));
     return time === Number.POSITIVE_INFINITY ? undefined : time;
   }
 
   async onWake(entry: EntryContext): Promise<void> {
     if (wakeTimeOf(this.map) <= entry.clusterTime) this.map.onWake(entry);
-    for (const one of this.#active) if (wakeTimeOf(one.machine) <= entry.clusterTime) await one.wake(entry);
+    for (const one of this.#active) if (one.call(wakeTimeOf) <= entry.clusterTime) await one.wake(entry);
   }
 
   /**
@@ -149,7 +146,9 @@ export class MapWithMachines implements StateMachine {
   async snapshot(): Promise<AsyncIterable<Uint8Array>> {
     if (this.#active.length === 0) return this.map.snapshot();
     const streams = [this.map.snapshot()];
-    for (const { machine, version } of this.#active) streams.push(startStream(await machine.snapshot({ version })));
+    for (const one of this.#active) {
+      streams.push(startStream(await one.call((machine) => machine.snapshot({ version: one.version }))));
+    }
     return writeSections(this.versions, streams);
   }
 

@@ -47,3 +47,19 @@ it('a restore beside the map causes a warning if it still reads after it has res
   await warningsOf(dir, Early);
   expect(await warningsOf(dir, Early)).toEqual([expect.stringContaining('still reading')]);
 });
+
+it('the error of a state machine beside the map names that state machine', async () => {
+  class Broken extends Sum {
+    apply() {
+      throw new TypeError('a bug');
+    }
+  }
+  const machines = { sum: Sum, broken: Broken };
+  const member = await joinCluster({ dir: newFolder(), thread: false, machines, logger: recordingLogger([]) });
+  const closed = expect(member.closed).rejects.toThrow(
+    /apply\(\) of the state machine failed on entry \d+, in 'broken': a bug/,
+  );
+  await member.machines.sum.apply(1);
+  await member.machines.broken.apply(1, { timeoutMs: 2_000 }).catch(() => {});
+  await closed;
+});

@@ -1,8 +1,20 @@
+import { RaftError } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import type { StateMachineSubject } from './subject.js';
 
 interface Queried<Q, A> {
   query(query: Q): A | Promise<A>;
+}
+
+/** A query may throw, as for a record that does not exist. Its error is then its answer. */
+export async function answerOf<Q, A>(machine: Queried<Q, A>, query: Q): Promise<A | { readonly throws: string }> {
+  try {
+    const answer = await machine.query(query);
+    if (answer instanceof Error) throw answer;
+    return answer;
+  } catch (error) {
+    return { throws: RaftError.from(error).message };
+  }
 }
 
 /** The results of all sample queries as one text: the observable state. */
@@ -11,7 +23,7 @@ export async function answersOf<C, R, Q, A>(
   { queries }: Pick<StateMachineSubject<C, R, Q, A>, 'queries'>,
 ): Promise<string> {
   const answers: string[] = [];
-  for (const query of queries) answers.push(`${canonical(query)} → ${canonical(await machine.query(query))}`);
+  for (const query of queries) answers.push(`${canonical(query)} → ${canonical(await answerOf(machine, query))}`);
   return answers.join('\n');
 }
 

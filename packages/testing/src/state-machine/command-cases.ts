@@ -1,10 +1,10 @@
-import { CommandRejected } from '@raft/core';
+import { CommandRejected, RaftError, type StateMachine } from '@raft/core';
 import { display } from '../linearizability/canonical.js';
 import { canonical } from '../linearizability/index.js';
-import { difference } from './answers.js';
-import type { Cases, Samples } from './samples.js';
+import { answerOf, difference } from './answers.js';
+import { type Cases, commandsPerCase, type Samples } from './samples.js';
 import { withShiftedClock } from './shifted-clock.js';
-import { apply, digestOf, mustEqual, outcome } from './steps.js';
+import { apply, digestOf, mustEqual, outcome, rejectedPrefix } from './steps.js';
 
 /** How many of the first commands the tests follow step by step, with all queries after each. */
 const steps = 60;
@@ -32,15 +32,21 @@ export function commandCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
         mustEqual(await outcome(one, command, i + 1), there, `${what}. The result of command ${i + 1}`);
       }
       mustEqual(await samples.answers(one), await samples.answers(other), `${what}. The answers`);
+      await mustAnswer(one, subject.queries);
     },
 
     'is not changed by queries': async () => {
       const what = 'query() changes the state, but only one node runs a query';
-      const machine = await samples.applied(2);
-      mustEqual(await samples.answers(machine), await samples.answers(machine), what);
-      // Also catches a query whose side effect shows only in later commands.
-      const unasked = await samples.applied(2);
-      mustEqual(await samples.continue(unasked, 10), await samples.continue(machine, 10), what);
+      // Only a query for a missing record shows that `query` creates it.
+      for (const count of [0, commandsPerCase]) {
+        const machine = await samples.applied(2, count);
+        const digest = digestOf(machine);
+        mustEqual(await samples.answers(machine), await samples.answers(machine), what);
+        mustEqual(digest, digestOf(machine), `${what}. The digest`);
+        // Also catches a query whose side effect shows only in later commands.
+        const unasked = await samples.applied(2, count);
+        mustEqual(await samples.continue(unasked, 10), await samples.continue(machine, 10), what);
+      }
     },
 
     'returns results and answers that later commands do not change': async () => {
@@ -54,7 +60,7 @@ export function commandCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
         answers = [];
         results.push({ what: `the result of apply() for command ${i + 1}`, value: result, text: canonical(result) });
         for (const query of subject.queries) {
-          const value = await machine.query(query);
+          const value = await answerOf(machine, query);
           answers.push({ what: `the answer of query() to ${display(query)}`, value, text: canonical(value) });
         }
       }
@@ -63,19 +69,41 @@ export function commandCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
     'changes its digest when its answers change, if it has digest()': async () => {
       const machine = subject.create();
       let before = { digest: digestOf(machine), answers: await samples.answers(machine) };
+      let missed: string | undefined;
       for (const [i, command] of samples.commands(18).slice(0, steps).entries()) {
         const shown = display(command);
-        await outcome(machine, command, i + 1);
+        const isRejected = (await outcome(machine, command, i + 1)).startsWith(rejectedPrefix);
         const after = { digest: digestOf(machine), answers: await samples.answers(machine) };
         if (after.digest !== '' && after.digest === before.digest && after.answers !== before.answers) {
-          const what = `digest() stayed ${after.digest} although the command ${shown} changed the state`;
-          const next = 'Members that differ would go unnoticed: let the digest cover every field of every record';
-          throw new Error(`${what} (${difference(before.answers, after.answers)}). ${next}`);
+          // If even a rejected command changes the answers, they show the log's index or time, which no digest needs.
+          if (isRejected) return;
+          const change = difference(before.answers, after.answers);
+          missed ??= `digest() stayed ${after.digest} although the command ${shown} changed an answer (${change})`;
         }
         before = after;
       }
+      const next = 'Members that differ would go unnoticed: let the digest follow every change of every record';
+      if (missed !== undefined) throw new Error(`${missed}. ${next}`);
     },
   };
+}
+
+/** If every query throws, all states look alike, and the other tests would pass whatever the state machine does. */
+async function mustAnswer<Q>(
+  machine: Pick<StateMachine<never, unknown, Q>, 'query'>,
+  queries: readonly Q[],
+): Promise<void> {
+  const errors: unknown[] = [];
+  for (const query of queries) {
+    try {
+      await machine.query(query);
+      return;
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  const [cause] = errors;
+  if (errors.length > 0) throw new Error(`query() threw for every query: ${RaftError.from(cause).message}`, { cause });
 }
 
 /** The caller gets the reason of a rejection as it gets a result. */

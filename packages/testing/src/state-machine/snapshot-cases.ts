@@ -23,7 +23,7 @@ export function snapshotCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
     const what =
       (await samples.answers(copy)) === expected
         ? 'restore() resolved before the state was in place. Let it await all of its work'
-        : 'the restored state differs. Let snapshot() write, and restore() read, every field';
+        : 'the restored state differs. Let snapshot() write, and restore() read, every record and field';
     mustEqual(expected, actual, what);
     return copy;
   }

@@ -1,15 +1,18 @@
+import { isUint8Array } from 'node:util/types';
 import { CommandRejected, RaftError, type StateMachine, startStream } from '@raft/core';
 import { display } from '../linearizability/canonical.js';
 import { canonical } from '../linearizability/index.js';
 import { difference } from './answers.js';
 import { contextOf } from './subject.js';
 
+export const rejectedPrefix = 'refused: ';
+
 /** A call's result, or the reason for its rejection. */
 export async function resultOf(call: () => unknown): Promise<string> {
   try {
     return canonical(await call());
   } catch (error) {
-    if (error instanceof CommandRejected) return `refused: ${canonical(error.reason)}`;
+    if (error instanceof CommandRejected) return rejectedPrefix + canonical(error.reason);
     throw error;
   }
 }
@@ -40,7 +43,10 @@ export function digestOf(machine: Pick<StateMachine, 'digest'>): string {
 
 export async function collect(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   const parts: Uint8Array[] = [];
-  for await (const part of startStream(stream)) parts.push(Uint8Array.from(part));
+  for await (const part of startStream(stream)) {
+    if (!isUint8Array(part)) throw new TypeError('snapshot() must yield bytes: convert a string with Buffer.from()');
+    parts.push(Uint8Array.from(part));
+  }
   return Buffer.concat(parts);
 }
 

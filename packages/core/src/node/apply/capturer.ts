@@ -39,7 +39,8 @@ export interface CapturerParts extends Pick<ContextWith<'machineCalls'>, 'clock'
 function snapshotFailure(index: number, error: unknown): unknown {
   if (error instanceof RaftError) return error;
   const what = describeFailure({ method: 'snapshot', place: `at entry ${index}` }, error);
-  const next = diskAdvice(error) === undefined ? 'Correct snapshot()' : 'Free some space on its disk';
+  const next =
+    diskAdvice(error) === undefined ? 'Repair snapshot() or what it depends on' : 'Free some space on its disk';
   return new SnapshotMethodError(`${what}. ${next}: the log grows until a snapshot succeeds`, { cause: error });
 }
 

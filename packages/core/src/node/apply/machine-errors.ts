@@ -1,5 +1,6 @@
 import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
+import { partThatThrew } from '../../util/failed-part.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { diskAdvice } from './disk-advice.js';
 
@@ -15,7 +16,9 @@ export interface MethodCall {
  * `the state machine failed`, and does not reword them.
  */
 export function describeFailure({ method, place }: MethodCall, error: unknown): string {
-  return `${method}() of the state machine failed ${place}: ${RaftError.from(error).message}`;
+  const part = partThatThrew(error);
+  const where = part === undefined ? place : `${place}, in '${part}'`;
+  return `${method}() of the state machine failed ${where}: ${RaftError.from(error).message}`;
 }
 
 /**
@@ -24,7 +27,8 @@ export function describeFailure({ method, place }: MethodCall, error: unknown): 
  */
 export function methodFailure(call: MethodCall, error: unknown): RaftError {
   if (error instanceof RaftError) return error;
-  const next = diskAdvice(error) ?? `its data are intact. Correct ${call.method}(), and start the node again`;
+  const next =
+    diskAdvice(error) ?? `its data are intact. Repair ${call.method}() or what it depends on, and start the node again`;
   const message = `${describeFailure(call, error)}. The node has stopped; ${next}`;
   return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { method: call.method } });
 }

@@ -182,6 +182,7 @@ export class MachineRunner<C, R> {
       const time = isMethod(stateMachine.nextWakeTime) ? (stateMachine.nextWakeTime() ?? undefined) : undefined;
       // Convert to a number: a database driver may return a bigint, on which the leader's timer arithmetic would throw.
       this.wakeTime = time === undefined ? undefined : Number(time);
+      if (Number.isNaN(this.wakeTime)) this.warnings.invalidWakeTime();
     } catch (error) {
       throw methodFailure({ method: 'nextWakeTime', place: `after entry ${this.changedAt}` }, error);
     }

@@ -38,6 +38,13 @@ export class MachineWarnings implements InstanceWarnings {
     );
   }
 
+  /** `nextWakeTime` has returned something that converts to no number. */
+  invalidWakeTime(): void {
+    this.#once(
+      'nextWakeTime() of the state machine has returned a promise or NaN, so onWake() is not called. Make it synchronous, and return a number or undefined',
+    );
+  }
+
   lateRead(): void {
     this.#once(
       `restore() of ${this.options.code.describe(this.part)} resolved while it was still reading the snapshot, so the rest of the snapshot can undo acknowledged writes. Let restore() await the end of its stream, and start the node again: ${guide}`,
@@ -62,7 +69,7 @@ export class MachineWarnings implements InstanceWarnings {
     if ('lastApplied' in instance && isMethod(instance.lastApplied)) return;
     knownAsReused.add(instance);
     this.#once(
-      `another node has already used this instance of ${this.options.code.describe(this.part)}, so commands are applied to it twice. Give every node a new instance, also for a restart: ${guide}`,
+      `another node has already used this instance of ${this.options.code.describe(this.part)}. Unless its state was reset, commands are applied to it twice. Give every node a new instance, also for a restart: ${guide}`,
     );
   }
 

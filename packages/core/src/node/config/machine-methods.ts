@@ -1,5 +1,6 @@
 import type { StateMachine } from '../../contracts/state-machine.js';
 import { isMethod } from '../../util/optional-methods.js';
+import { isPromiseLike } from '../../util/promise-like.js';
 
 type Machine = Partial<StateMachine<never, unknown, never>>;
 
@@ -19,18 +20,16 @@ export function methodTypeProblems(machine: Machine): string[] {
 }
 
 /**
- * The problem of a value that is no state machine, which would stop every node at the first command. An empty object
- * is accepted: released programs that only elect a leader may give one. `checkCommand` rejects their commands.
+ * The problem of a value that is no state machine, or only leads to one. Any other object without `apply` is accepted,
+ * because released programs that only elect a leader may give one. `checkCommand` rejects their commands before the log.
  */
 export function missingApplyProblems(machine: unknown): string[] {
   if (typeof machine === 'function') return ['stateMachine is a class or a function: give a new instance of it'];
   if (typeof machine !== 'object' || machine === null) return ['stateMachine is missing'];
-  const { apply, create } = machine as { readonly apply?: unknown; readonly create?: unknown };
-  const isEmpty = Object.getPrototypeOf(machine) === Object.prototype && Object.keys(machine).length === 0;
-  if (isMethod(apply) || isEmpty) return [];
-  const next = isMethod(create)
-    ? 'For a definition, spread its create() into the options: new RaftNode({ ...definition.create(), … })'
-    : 'Give an object with apply, query, snapshot and restore: see docs/guides/state-machine-class.md';
+  if ('apply' in machine && isMethod(machine.apply)) return [];
+  if (isPromiseLike(machine)) return ['stateMachine is a promise: await it'];
+  if (!('create' in machine || 'stateMachine' in machine)) return [];
+  const next = 'For a definition, spread its create() into the options: new RaftNode({ ...definition.create(), … })';
   return [`stateMachine has no apply(). ${next}`];
 }
 

@@ -38,6 +38,8 @@ export interface LeadershipTasksParts extends ContextWith<'driver' | 'applied'> 
  */
 const firstRestMs = 1_000;
 const longestRestMs = 30_000;
+/** A wait of the tasks for the state machine is logged once it has lasted this long. */
+const loggedWaitMs = 5_000;
 
 interface Running {
   readonly term: number;
@@ -67,8 +69,8 @@ export class LeadershipTasks {
   /** Since when this node has been a leader with a quorum and without a lease; null otherwise. */
   private blockedSince: number | null = null;
   private hasWarned = false;
-  /** The index that `hasAppliedEarlierTerms` last asked to be woken at. */
-  private awaitedIndex = 0;
+  /** The index that the tasks last had to wait for, and when that wait is logged. */
+  private awaited = { index: 0, logsAt: Number.POSITIVE_INFINITY };
 
   constructor(private readonly parts: LeadershipTasksParts) {}
 
@@ -130,19 +132,25 @@ export class LeadershipTasks {
     this.noteBlocked(holds, now);
     if (this.running !== null && (!holds || this.running.term !== replica.term)) this.end();
     if (this.running !== null || !holds || now < this.restsUntil || this.isResigning()) return;
-    if (this.hasAppliedEarlierTerms()) this.begin(now);
+    if (this.hasAppliedEarlierTerms(now)) this.begin(now);
   }
 
   /**
    * A task may read the state machine's fields, so it must see what earlier leaders wrote. If entries are missing, this
    * arranges for a flush, and so for another `poll`, when they are applied.
    */
-  private hasAppliedEarlierTerms(): boolean {
-    const { replica, applied, driver } = this.parts;
+  private hasAppliedEarlierTerms(now: number): boolean {
+    const { replica, applied, driver, logger } = this.parts;
     const index = replica.leadership!.firstIndex - 1;
     if (applied.current >= index) return true;
-    if (index !== this.awaitedIndex) applied.add(index, { settled: false, reached: () => driver.wake() });
-    this.awaitedIndex = index;
+    if (index !== this.awaited.index) {
+      applied.add(index, { settled: false, reached: () => driver.wake() });
+      this.awaited = { index, logsAt: now + loggedWaitMs };
+    } else if (now >= this.awaited.logsAt) {
+      this.awaited.logsAt = Number.POSITIVE_INFINITY;
+      const message = 'leader tasks wait until the state machine has applied the entries of earlier leaders';
+      logger.warn({ entries: index - applied.current }, message);
+    }
     return false;
   }
 

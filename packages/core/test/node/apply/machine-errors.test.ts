@@ -106,7 +106,7 @@ describe('a node keeps running, and names', () => {
     await using cluster = await TestCluster.start(['a'], counterWith({ snapshot }));
     const { index } = await cluster.node('a').apply({ add: 1 });
     const message = expect.stringContaining(
-      `snapshot() of the state machine failed at entry ${index}: ${bug.message}. Correct`,
+      `snapshot() of the state machine failed at entry ${index}: ${bug.message}. Repair`,
     );
     await expect(cluster.node('a').snapshot()).rejects.toMatchObject({
       code: 'RAFT_SNAPSHOT_FAILED',
@@ -141,18 +141,21 @@ describe('a value that is no state machine', () => {
   it.each([
     ['a definition', { create: () => ({ stateMachine: new Counter() }) }, /spread its create\(\)/],
     ['the result of create()', { stateMachine: new Counter() }, /has no apply\(\)/],
-    ['a promise', Promise.resolve(new Counter()), /has no apply\(\)/],
+    ['a promise', Promise.resolve(new Counter()), /await it/],
     ['a class', Counter, /give a new instance/],
   ])('is rejected by the constructor: %s', (_, stateMachine, named) => {
     const error = expect.objectContaining({ code: 'RAFT_INVALID_CONFIG', message: expect.stringMatching(named) });
     expect(() => new TestCluster(['a']).make('a', { stateMachine, storage: memoryStorage() })).toThrow(error);
   });
 
-  it('may be an empty object, whose node elects a leader and keeps commands out of its log', async () => {
-    await using cluster = await TestCluster.start(['a'], { stateMachine: {} });
-    const node = await cluster.leader();
-    await expect(node.apply({ add: 1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
-    await node.barrier();
-    expect(node.state).toBe('running');
-  });
+  it.each([{}, new (class Noop {})(), { restore() {} }])(
+    'may be %o, whose node elects a leader and keeps commands out of its log',
+    async (stateMachine) => {
+      await using cluster = await TestCluster.start(['a'], { stateMachine });
+      const node = await cluster.leader();
+      await expect(node.apply({ add: 1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
+      await node.barrier();
+      expect(node.state).toBe('running');
+    },
+  );
 });

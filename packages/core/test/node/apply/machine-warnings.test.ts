@@ -18,7 +18,7 @@ function recording() {
 
 /** Runs a node that adds 40, and restarts it twice with the instances that `machineOf` gives. */
 async function restarts(machineOf, { logger, hasSnapshot = false }) {
-  await using cluster = new TestCluster(['a'], logger && { logger });
+  await using cluster = new TestCluster(['a'], { snapshotChunkBytes: 4, ...(logger && { logger }) });
   for (let run = 0; run < 3; run++) {
     const node = await cluster.start('a', { stateMachine: machineOf() });
     await node.apply({ add: 40 });
@@ -109,11 +109,25 @@ describe('a restore', () => {
     ['reads nothing', () => {}],
     ['stops after one chunk', async (bytes) => void (await bytes[Symbol.asyncIterator]().next())],
     ['reads everything', text],
+    [
+      'leaves a stream that reads ahead',
+      async (bytes) => {
+        for await (const _ of Readable.from(bytes)) break;
+      },
+    ],
   ])('that %s causes none', async (_, restore) => {
     const { logger, count } = recording();
     await restarts(() => Object.assign(new Counter(), { restore }), { logger, hasSnapshot: true });
     expect(count(late)).toBe(0);
   });
+});
+
+it('an asynchronous nextWakeTime causes one warning', async () => {
+  const { logger, count } = recording();
+  const stateMachine = Object.assign(new Counter(), { nextWakeTime: async () => 0, onWake() {} });
+  await using cluster = await TestCluster.start(['a'], { logger, stateMachine });
+  await cluster.node('a').apply({ add: 1 });
+  expect(count(/^nextWakeTime\(\)/)).toBe(1);
 });
 
 it('a slow digest is logged as a slow call', async () => {

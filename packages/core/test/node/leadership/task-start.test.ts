@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
 import { after, clock } from '../support/clock.js';
 import { TestCluster, until } from '../support/cluster.js';
 import { Counter } from '../support/counter.js';
@@ -46,4 +47,15 @@ it('without a backlog, a leader task starts without waiting for a tick', async (
   const transferredAt = clock.now();
   await until(() => startedAt !== undefined);
   expect(startedAt - transferredAt).toBeLessThan(5);
+});
+
+it('a long wait of the leader tasks is logged once', async () => {
+  await using cluster = await TestCluster.start(['a']);
+  await cluster.node('a').applyMany(Array(2_000).fill({ add: 1 }));
+  await cluster.node('a').stop();
+  const lines = [];
+  const stateMachine = new SlowCounter();
+  const node = await cluster.start('a', { stateMachine, logger: recordingLogger(lines) });
+  await totalAtStart(node, stateMachine);
+  expect(lines.filter(({ message }) => message.startsWith('leader tasks wait'))).toHaveLength(1);
 });
