@@ -179,7 +179,8 @@ export class Requests {
     const why = cause instanceof Error ? ((cause.cause as Error | undefined)?.message ?? cause.message) : String(cause);
     // The CLI gives this name to the socket of a directory.
     const via = url.startsWith('http://dir.localhost/') ? '' : viaProxy(url);
-    const message = `no response from ${withoutCredentials(url)}${via}: ${why}`;
+    // A query may hold a token.
+    const message = `no response from ${withoutCredentials(url).replace(/(?<=[?#]).+/s, '…')}${via}: ${why}`;
     if (!isChange(call)) return new RaftError('RAFT_CONNECTION_FAILED', message, { cause, details, retryable: true });
     const doubt = `${message.trim()}. The change may have taken effect: check before you repeat it`;
     return new RaftError('RAFT_CONNECTION_FAILED', doubt, { cause, details, indeterminate: true });

@@ -17,3 +17,13 @@ it.each([
     expect(notes).not.toMatch(/Qp9v|B7/);
   }
 });
+
+it.each(['https://me:Qp9vB7@host', 'https://me:Qp9v=B7@host', 'a=me:Qp9vB7@host', 'https://host/?token=Qp9vB7'])(
+  'the error of init for the node %s has no part of the secret',
+  async (node) => {
+    const { code, notes } = await raft(['init', node]);
+    expect(code).toBe(1);
+    expect(notes).toContain('must be HOST or ID=HOST');
+    expect(notes).not.toMatch(/Qp9v|B7/);
+  },
+);

@@ -53,6 +53,13 @@ it('an import with a value that is too large writes nothing', async () => {
   expect(await kv.get('first')).toBeNull();
 });
 
+it('an import with --prefix skips a value that is far too large', async () => {
+  const path = linesOf(['large/1', 'x'.repeat(17 * maxCommandBytes)], ['small/1', 1]);
+  expect((await run('kv', 'import', path, '--prefix', 'small/')).code).toBe(0);
+  expect(await kv.get('small/1')).toMatchObject({ value: 1 });
+  expect(await run('kv', 'import', path, '--prefix', 'large/')).toMatchObject(refusal);
+});
+
 it("an import warns of a key that only etcd's protocol can read", async () => {
   const { code, notes } = await run('kv', 'import', linesOf([`pages/${'x'.repeat(5_000)}`, 1]));
   expect(code).toBe(0);

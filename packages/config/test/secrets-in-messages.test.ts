@@ -95,3 +95,20 @@ it('the text of a configuration is not quoted if it is given as the name of a fi
     expect(await shownBy(text)).not.toMatch(parts);
   }
 });
+
+it.each(['me:Zk3x@host:7000', 'me:Zk3x=Qp9v@host:7000', 'tcp://me:Zk3x@host', 'b=me:Zk3x@host:7000'])(
+  'no message has the password of the peer %s',
+  async (peer) => {
+    for (const shown of [await shownBy({ peers: [peer] }), await shownBy({}, { RAFT_PEERS: `a=own:7000,${peer}` })]) {
+      expect(shown).toContain('RAFT_INVALID_CONFIG');
+      expect(shown).not.toMatch(parts);
+    }
+  },
+);
+
+it('an unknown key of plain words is named, unless a comma may have split it from a secret', async () => {
+  const split = await shownBy(fileWith('security: { cluster_secret: correct,horse: battery }'));
+  expect(split).toContain('quote a value that contains a comma');
+  expect(split).not.toMatch(/correct|horse|battery/);
+  expect(await shownBy(fileWith('security:\n  cluster_secret: correct\n  horse: 1'))).toContain('security.horse');
+});

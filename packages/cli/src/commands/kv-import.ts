@@ -13,7 +13,7 @@ import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
 import { readExport } from '../values/export-file.js';
 import { quotedKey, warnOfLongKeys } from '../values/imported-sizes.js';
-import { jsonSlack, SizeLimit } from '../values/size-limit.js';
+import { jsonSlack, readableBytes, SizeLimit } from '../values/size-limit.js';
 import { batchKeys, batchLength, importPairs } from './kv-export.js';
 
 class Copy {
@@ -143,9 +143,11 @@ export function addImportCommand(kv: Command, { io, act }: Shell): void {
         }
         if (file !== undefined) {
           const limit = new SizeLimit(Invocation.of(command, io));
-          const lines = linesOf(chunksOf(file, io), (line, bytes) =>
-            limit.check(`line ${line} of ${nameOfInput(file)}`, bytes, 2 * jsonSlack),
-          );
+          const lines = linesOf(chunksOf(file, io), async (line, bytes) => {
+            // The prefix may leave this line out, and then its size does not matter.
+            if (prefix !== '' && bytes <= readableBytes()) return;
+            await limit.check(`line ${line} of ${nameOfInput(file)}`, bytes, 2 * jsonSlack);
+          });
           const { pairs: all, sequence } = await readExport(lines, nameOfInput(file));
           const pairs = all.filter(({ key }) => key.startsWith(prefix));
           return withMap(command, io, (use) => importPairs(use, { pairs, sequence }, nameOfInput(file)));

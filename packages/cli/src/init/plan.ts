@@ -31,6 +31,8 @@ function rejectPlan(message: string): never {
 }
 
 function parsed(text: string, index: number): Pick<PlannedNode, 'id' | 'host'> {
+  // A URL is not quoted, because it may have a password or a token.
+  if (/[@?#]/.test(text)) rejectPlan(`node ${index + 1} must be HOST or ID=HOST, without a user, password or query`);
   const [, id = `n${index + 1}`, written = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(text) ?? [];
   const host = written.replace(/^\[(.*)\]$/, '$1');
   if (!/^[A-Za-z0-9][\w.-]{0,63}$/.test(id) || reserved.includes(id.toLowerCase())) {

@@ -8,6 +8,9 @@ const alwaysReadBytes = 1024 * 1024;
 /** JSON that is parsed and written again loses its spacing and escapes, so its text may be this many times the limit. */
 export const jsonSlack = 8;
 
+/** The most that the CLI can hold of one value. Checking a value takes many times its size in heap. */
+export const readableBytes = (): number => Math.min(128 * 1024 * 1024, heapBytes() / 32);
+
 /** Rejects input that cannot fit into a command, before that input is in memory. */
 export class SizeLimit {
   readonly #invocation: Invocation;
@@ -22,8 +25,8 @@ export class SizeLimit {
     if (bytes <= alwaysReadBytes) return;
     this.#limit ??= this.#invocation.anyNode().then(({ status }) => status.maxCommandBytes);
     const limit = await this.#limit;
-    // A member of 0.12.0 or older does not state its limit. Checking a value takes many times its size in heap.
-    const most = limit === undefined ? Math.min(128 * 1024 * 1024, heapBytes() / 32) : slack * limit;
+    // A member of 0.12.0 or older does not state its limit.
+    const most = limit === undefined ? readableBytes() : slack * limit;
     if (bytes <= most) return;
     const rule = limit === undefined ? '1 MiB by default' : `${limit} bytes`;
     const next = 'Split the value, or raise raft.max_command_bytes on every member';

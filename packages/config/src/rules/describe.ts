@@ -34,19 +34,22 @@ export function describeFinding(finding: Finding): ConfigProblem {
   return { ...described, nearest, ...(severity === 'note' && { severity }) };
 }
 
-export function unknownKey(place: Place, given: unknown): ConfigProblem {
+/** `isBesideSecret`: a secret of the same group is on the key's line. */
+export function unknownKey(place: Place, given: unknown, isBesideSecret: boolean): ConfigProblem {
   const parent = place.path.slice(0, -1);
   const name = String(place.path.at(-1));
   const nearest = nearestKey(pathText([...parent, name.replace(/[:=\s].*/s, '')]));
   // `{ api_key: abc,def }` and `tokens: [{ abc: admin }]` turn a secret, or a part of it, into a key.
   const mayBeSecret =
-    isInSecret(parent) || (groupsWithSecrets.has(pathText(parent)) && (given === null || !isWords(name)));
+    isBesideSecret ||
+    isInSecret(parent) ||
+    (groupsWithSecrets.has(pathText(parent)) && (given === null || !isWords(name)));
   const path = mayBeSecret && nearest === null ? [...parent, '…'] : place.path;
   const hints = [
     nearest !== null && `did you mean ${nearest}?`,
     /[:=]/.test(name) && 'write a colon and a space after a key',
     name.includes('.') && nearest !== null && 'write each part of it as a key of its own, indented',
-    given === null && nearest === null && 'quote a value that contains a comma',
+    (given === null || isBesideSecret) && nearest === null && 'quote a value that contains a comma',
   ];
   const sentence = ['is not a known key', ...hints.filter(Boolean)].join('; ').replace('?;', '?');
   const isOpaque = nearest === null && (typeof given === 'string' || groupsWithSecrets.has(pathText(parent)));

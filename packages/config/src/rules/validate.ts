@@ -1,5 +1,6 @@
-import { keyOf, pathText, valueAt } from '../path.js';
+import { keyOf, type Path, pathText, valueAt } from '../path.js';
 import { type ConfigProblem, maxProblems } from '../problems.js';
+import { isInSecret } from '../schema/catalog.js';
 import { configSchema, type ResolvedConfig } from '../schema/config.js';
 import type { Finding, Layer } from '../sources/layer.js';
 import { advice } from './advice.js';
@@ -72,5 +73,15 @@ function repaired({ values }: Layer, faults: readonly Fault[]): unknown {
 function described({ path, must }: Fault, given: Layer): ConfigProblem {
   const place = { path, ...given.originOf(path) };
   const value = valueAt(given.values, path);
-  return must === null ? unknownKey(place, value) : wrongValue(place, value, `be ${must}`);
+  return must === null ? unknownKey(place, value, isBesideSecret(path, given)) : wrongValue(place, value, `be ${must}`);
+}
+
+/** In `{ cluster_secret: red,green: blue }`, the key `green` may be a part of the secret. */
+function isBesideSecret(path: Path, given: Layer): boolean {
+  const { source, line } = given.originOf(path);
+  const parent = path.slice(0, -1);
+  return Object.keys(valueAt(given.values, parent) ?? {}).some((name) => {
+    const other = given.originOf([...parent, name]);
+    return line !== null && other.line === line && other.source === source && isInSecret([...parent, name]);
+  });
 }

@@ -123,7 +123,10 @@ export class Normalizer {
       if (isTree(item)) return this.#section(item, inner, kind);
       if (!isPeers || typeof item !== 'string') return item;
       const text = this.#expanded(item, { ...type, form: 'text', read: String }, inner, kind);
-      return typeof text === 'string' ? this.#section(peerOf(text), inner, 'variable') : text;
+      if (typeof text !== 'string') return text;
+      // No id has a colon. The password of `user:password@host` would appear in messages as a part of the id.
+      if (/^[^=@]*:.*@/s.test(text)) return this.#report(inner, { must: 'have no password: write ID=host:port' });
+      return this.#section(peerOf(text), inner, 'variable');
     });
   }
 

@@ -23,6 +23,8 @@ export function isNonce(nonce: Uint8Array): boolean {
  * @param reply the bytes of the acceptor's `HandshakeReply`
  */
 export function proofOf(secret: string, prover: Prover, hello: Uint8Array, reply: Uint8Array): Buffer {
+  // The error of `createHmac` would quote the number.
+  if (['number', 'bigint'].includes(typeof secret)) throw new TypeError('clusterSecret must be a string, not a number');
   const helloLength = Buffer.alloc(4);
   helloLength.writeUInt32LE(hello.length);
   return createHmac('sha256', secret)

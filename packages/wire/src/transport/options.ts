@@ -153,8 +153,6 @@ function problemsOf(settings: TransportSettings): string[] {
   if (settings.host === '') problems.push('an empty host');
   if (settings.advertiseAddress === '') problems.push('an empty advertiseAddress');
   if (settings.clusterSecret === '') problems.push('an empty clusterSecret');
-  // The error of the first handshake would quote the number.
-  if (typeof settings.clusterSecret === 'number') problems.push('a clusterSecret that is a number, and not a string');
   const { peerNames = defaultPeerNames } = settings.tls ?? {};
   if (!Array.isArray(peerNames) || peerNames.length === 0 || !peerNames.every(isPeerName)) {
     const examples = "'{id}.raft.svc', '*.raft.svc' or 'spiffe://example.org/{id}'";
