@@ -192,6 +192,11 @@ tests:
     input_series:
       - { series: 'raft_health_status{cluster="c",node="a",zone="x",check="zones"}', values: "1x12 stale" }
       - { series: 'raft_health_status{cluster="c",node="b",zone="y",check="zones"}', values: "_x13 1x47" }
+      - { series: 'raft_zone_voters{cluster="c",node="a",zone="x",member_zone="x"}', values: "2x12 stale" }
+      - { series: 'raft_zone_voters{cluster="c",node="b",zone="y",member_zone="x"}', values: "_x13 2x47" }
+      - { series: 'raft_zone_voters{cluster="c",node="b",zone="y",member_zone="y"}', values: "_x13 1x47" }
+      # This cluster has no zones, and a check of its own with that name.
+      - { series: 'raft_health_status{cluster="d",node="a",check="zones"}', values: "1x60" }
     alert_rule_test:
       - { eval_time: 4m, alertname: RaftZoneHoldsQuorum, exp_alerts: [] }
       - eval_time: 6m

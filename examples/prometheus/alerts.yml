@@ -81,8 +81,9 @@ groups:
           summary: "Cluster {{ $labels.cluster }} stops when it loses one more node"
           next: "Start the members that are down. Before you restart or replace one, run raft backup FILE --stale, and copy the file to another machine"
       # Only the leader has this check. The wait is longer than a vote needs to move back to a zone that has returned.
+      # A cluster without zones has no raft_zone_voters, so a program's own check of that name raises no alert there.
       - alert: RaftZoneHoldsQuorum
-        expr: max without (instance, pod, node, zone, check) (raft_health_status{check="zones"}) > 0
+        expr: max without (instance, pod, node, zone, check) (raft_health_status{check="zones"} and ignoring (check, member_zone) raft_zone_voters) > 0
         for: 5m
         labels: { severity: warning }
         annotations:

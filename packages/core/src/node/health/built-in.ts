@@ -35,7 +35,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     'raft-node': () => raftNode(parts),
     quorum: quorumCheck(parts),
     membership: membershipCheck(bootstrapper.agreement),
-    zones: zonesCheck(parts, nodeMonitor.memberFacts),
+    zones: zonesCheck(parts, nodeMonitor.memberFacts, nodeMonitor.crowding),
     'state-hashes': () => parts.differingMembers.finding(),
     storage: storageCheck(parts, nodeMonitor.recentSyncs, nodeMonitor.syncStalls.lost),
     transport: transportCheck(parts, nodeMonitor.peers),

@@ -9,7 +9,7 @@ import { HealthTracker, worstOf } from './tracker.js';
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
 
-const clusterChecks = ['raft-node', 'quorum', 'membership', 'zones', 'state-hashes', 'transport', 'disk-space'];
+const clusterChecks = ['raft-node', 'quorum', 'membership', 'state-hashes', 'transport', 'disk-space'];
 
 /** Runs the checks in rounds while the node runs, and derives its health status. */
 export class HealthMonitor {
@@ -95,7 +95,7 @@ export class HealthMonitor {
       this.soon = null;
       if (this.round !== null || this.partialRound !== null) this.checkSoon();
       else {
-        this.partialRound = this.run((name) => this.alsoDue.delete(name) || clusterChecks.includes(name)).then(() => {
+        this.partialRound = this.run((name) => this.alsoDue.delete(name) || this.dependsOnCluster(name)).then(() => {
           this.partialRound = null;
         });
       }
@@ -109,6 +109,11 @@ export class HealthMonitor {
     if (!this.running || healthCheckIntervalMs === 0) return;
     const delayMs = Math.max(0, healthCheckIntervalMs - (clock.now() - this.roundEndedAt));
     this.timer = clock.setTimer(() => void this.check(), delayMs);
+  }
+
+  /** A program may have a check of its own with the name `zones`, and that check keeps its interval. */
+  private dependsOnCluster(name: string): boolean {
+    return name === 'zones' ? !this.custom.has(name) : clusterChecks.includes(name);
   }
 
   /** Runs the selected checks, and keeps the last results of the others. */

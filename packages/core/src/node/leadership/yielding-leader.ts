@@ -1,9 +1,9 @@
 import type { HealthCheck } from '../../api/health.js';
-import type { MemberLink, MemberReport } from '../../api/report.js';
-import { statusOf } from '../loop/failure-detector.js';
+import type { MemberReport } from '../../api/report.js';
 import type { Autopilot } from '../membership/autopilot.js';
+import { unreachedBy } from '../membership/links.js';
 import { TestEntry } from '../membership/test-entry.js';
-import { isProven, type MemberFacts } from '../membership/zones.js';
+import { isSettled, type MemberFacts } from '../membership/zones.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 export interface YieldingLeaderParts extends ContextWith<'driver' | 'conditions' | 'peerRpc'> {
@@ -78,11 +78,11 @@ export class YieldingLeader {
   }
 
   #askForReports(now: number): void {
-    const { peerRpc, memberFacts, clock } = this.parts;
+    const { peerRpc, clock } = this.parts;
     const healthy: string[] = [];
     this.#healthy = healthy;
     this.#askAt = now + firstWaitMs;
-    for (const id of this.#successors(now).filter((voter) => isProven(voter, memberFacts))) {
+    for (const id of this.#successors(now).filter((voter) => this.#isSettled(voter, now))) {
       peerRpc.ask(id, 'report', {}, (report: MemberReport | null) => {
         if (this.#healthy !== healthy || report === null || !this.#isFit(report)) return;
         if (healthy.push(id) === 1) this.#test.append(clock.now());
@@ -90,17 +90,25 @@ export class YieldingLeader {
     }
   }
 
+  /** Each attempt of the last hour that came before the voter's last start or break doubles the time that it needs. */
+  #isSettled(id: string, now: number): boolean {
+    const { memberFacts } = this.parts;
+    const steadyMs = memberFacts.steadyMsOf(id);
+    return isSettled(
+      id,
+      memberFacts,
+      this.#attemptedAt.filter((at) => now - at < hourMs && now - at > steadyMs).length,
+    );
+  }
+
   #isFit({ stats, health, links }: MemberReport): boolean {
-    const { replica, clock, options } = this.parts;
+    const { replica, clock } = this.parts;
     // Without `syncWrites`, the storage check is always degraded.
     const mustPass = (name: string): boolean => ownChecks.includes(name) && (name !== 'storage' || stats.syncWrites);
     const fails = ({ name, level }: HealthCheck): boolean =>
       level === 'unhealthy' || (level === 'degraded' && mustPass(name));
-    // If only the responses are lost, the sender notices no loss, but its round trip grows or is never measured.
-    const isDown = ({ lost, roundTripMs = 0 }: MemberLink): boolean =>
-      lost !== null || roundTripMs === null || roundTripMs >= options.electionTimeoutMinMs;
     // A member that only this leader can reach would be left without a leader.
-    const cutsOff = links.some((link) => isDown(link) && statusOf(replica, link.id, clock.now()) === 'active');
+    const cutsOff = unreachedBy(links, replica, clock.now()).length > 0;
     return stats.state === 'running' && !health.checks.some(fails) && !cutsOff;
   }
 

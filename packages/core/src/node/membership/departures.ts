@@ -8,7 +8,7 @@ import type { Autopilot } from './autopilot.js';
 import { isAtLimit, newcomersOf, planSwap } from './changes.js';
 import type { Membership } from './membership.js';
 import { appendTestEntry, storedIndex, type WriteCheckParts } from './write-check.js';
-import { type MemberFacts, neediest } from './zones.js';
+import { bestForVacancy, type MemberFacts } from './zones.js';
 
 export interface DeparturesParts extends WriteCheckParts {
   readonly membership: Pick<Membership, 'change' | 'isIdle'>;
@@ -106,10 +106,11 @@ export class Departures {
     const newcomers = hasRoom ? newcomersOf(configuration).filter(staysUp) : [];
     const others = voters.filter(staysUp);
     const ready = newcomers.filter((id) => hasStored(id) && autopilot.hasCaughtUp(id, time.now));
-    const promote = neediest(ready, others, memberFacts).slice(0, 1);
+    const size = voters.length - remove.length + 1;
+    const promote = bestForVacancy(ready, others, size, memberFacts).slice(0, 1);
     // The first acknowledgement usually comes from the leader's own zone, so the choice waits for a better zone. A
     // newcomer that has only just joined may be in one.
-    const isBest = neediest(newcomers, others, memberFacts).some((id) => promote.includes(id));
+    const isBest = bestForVacancy(newcomers, others, size, memberFacts).some((id) => promote.includes(id));
     const knowsZones = memberFacts.zoneOf(request.id) === undefined || newcomers.every(memberFacts.isIntroduced);
     const isChosen = (isBest && knowsZones) || newcomers.length === 0;
     if (request.leaves && voters.length - 1 + promote.length >= Math.max(1, options.minQuorum)) {

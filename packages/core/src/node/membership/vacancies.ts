@@ -2,7 +2,7 @@ import { statusOf } from '../loop/failure-detector.js';
 import { isAtLimit } from './changes.js';
 import { TestEntry } from './test-entry.js';
 import type { WriteCheckParts } from './write-check.js';
-import { type MemberFacts, neediest } from './zones.js';
+import { bestForVacancy, type MemberFacts } from './zones.js';
 
 export interface VacanciesParts extends WriteCheckParts {
   readonly memberFacts: MemberFacts;
@@ -27,11 +27,13 @@ export class Vacancies {
     if (ready.length === 0 || !isContested || waiting.every((id) => memberFacts.zoneOf(id) === undefined)) return ready;
     if (this.#test.ageMs(now) >= 2 * options.electionTimeoutMinMs) this.#test.append(now);
     const active = voters.filter((id) => statusOf(replica, id, now) === 'active');
+    const bestOf = (ids: readonly string[]): readonly string[] =>
+      bestForVacancy(ids, active, voters.length + 1, memberFacts);
     const working = ready.filter((id) => this.#test.isStoredBy(id));
     if (this.#test.ageMs(now) < options.electionTimeoutMinMs) {
-      return neediest(waiting, active, memberFacts).filter((id) => working.includes(id));
+      return bestOf(waiting).filter((id) => working.includes(id));
     }
     // If every disk is too slow for the test, a vote in any zone is better than none.
-    return working.length > 0 ? neediest(working, active, memberFacts) : ready;
+    return working.length > 0 ? bestOf(working) : ready;
   }
 }

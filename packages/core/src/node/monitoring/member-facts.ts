@@ -17,6 +17,7 @@ export function memberFactsOf(
       return isNodeId(zone) ? zone : undefined;
     },
     uptimeMsOf: (id) => (id === nodeId ? clock.now() - startedAt : peers.uptimeMsOf(id)),
+    steadyMsOf: (id) => (id === nodeId ? clock.now() - startedAt : peers.steadyMsOf(id)),
     yieldsLeadership: (id) => (id === nodeId ? options : peers.introductionOf(id))?.yieldLeadership === true,
     isDiskLow: (id) => (id === nodeId ? disk.isLow : peers.introductionOf(id)?.isDiskLow === true),
   };

@@ -8,6 +8,7 @@ import type { ContextWith } from '../shared/shared-parts.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
+import { Crowding } from './crowding.js';
 import { ownVersions } from './machine-versions.js';
 import { MemberEvents } from './member-events.js';
 import { memberFactsOf } from './member-facts.js';
@@ -40,6 +41,7 @@ export class NodeMonitor {
   readonly memory: Memory;
   readonly peers: Peers;
   readonly memberFacts: MemberFacts;
+  readonly crowding: Crowding;
   readonly stalls: Stalls;
   readonly syncStalls: SyncStalls;
   readonly quota: QuotaMonitor;
@@ -75,6 +77,7 @@ export class NodeMonitor {
       },
     });
     this.memberFacts = memberFactsOf(parts, this.peers);
+    this.crowding = new Crowding(replica, this.memberFacts);
     this.ticker = new Ticker(
       clock,
       () => options.heartbeatIntervalMs,
@@ -142,6 +145,7 @@ export class NodeMonitor {
     if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberEvents.poll(now);
     else this.memberEvents.paused(lateMs);
     this.peers.poll(now);
+    this.crowding.poll(now);
     this.parts.onTick(now);
   }
 

@@ -1,5 +1,6 @@
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { WallOffset } from '../control/clock-proposer.js';
+import { statusOf } from '../loop/failure-detector.js';
 import type { Introduction } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ClockSkew } from './clock-skew.js';
@@ -17,6 +18,8 @@ interface Peer {
   bootedAt: number;
   /** Why messages to the peer are lost, and since when; null while they arrive. */
   lost: { readonly reason: string; readonly since: number } | null;
+  /** When the peer became a member for this node, or was last out of reach for an election timeout. */
+  brokenAt: number;
   askedAt: number;
   respondedAt: number;
   /** The shortest round trip so far; Infinity before the first. */
@@ -60,6 +63,11 @@ export class Peers {
   /** How long the member's process has run; 0 while the member is unreachable, because it may have restarted. */
   uptimeMsOf(id: string): number {
     return this.isReached(id) ? this.parts.clock.now() - this.of(id).bootedAt : 0;
+  }
+
+  /** How long the member's process has run, and been reachable for this node without a break. */
+  steadyMsOf(id: string): number {
+    return this.isReached(id) ? Math.min(this.uptimeMsOf(id), this.parts.clock.now() - this.of(id).brokenAt) : 0;
   }
 
   /**
@@ -132,6 +140,7 @@ export class Peers {
     for (const id of this.peers.keys()) if (!members.includes(id)) this.peers.delete(id);
     for (const id of members) {
       const peer = this.of(id);
+      if (this.isOutOfReach(id, peer, now)) peer.brokenAt = now;
       const isFresh = peer.lost === null && !peer.seemsSlower && now - peer.respondedAt < refreshEveryMs;
       if (!isFresh && now - peer.askedAt >= askEveryMs) this.ask(id, peer, now);
     }
@@ -140,6 +149,13 @@ export class Peers {
   /** Sends a changed introduction to every member. */
   introduceAgain(): void {
     for (const id of this.parts.replica.others()) this.ask(id, this.of(id), this.parts.clock.now());
+  }
+
+  /** A connection that is replaced at once is no break. A silent link is one, even if the transport reports no loss. */
+  private isOutOfReach(id: string, { lost }: Peer, now: number): boolean {
+    const { replica, options } = this.parts;
+    if (lost !== null && now - lost.since >= options.electionTimeoutMinMs) return true;
+    return (statusOf(replica, id, now) ?? 'active') !== 'active';
   }
 
   private introduced(id: string, introduction: Introduction): void {
@@ -182,6 +198,7 @@ export class Peers {
         introduction: null,
         bootedAt: Number.POSITIVE_INFINITY,
         lost: null,
+        brokenAt: this.parts.clock.now(),
         askedAt: never,
         respondedAt: never,
         distanceMs: Number.POSITIVE_INFINITY,

@@ -33,6 +33,27 @@ describe('the health check zones', () => {
     expect([(await checkOf(fleet))?.message, fleet.node('i1').health().status]).toEqual([message, 'healthy']);
   });
 
+  it('stays degraded while a voter keeps restarting, also on a new leader', async () => {
+    await using fleet = await ZonedFleet.in('aab', {});
+    await after(65_000);
+    for (const leader of ['i1', 'i3']) {
+      await fleet.node(leader).transferLeadership(leader);
+      await fleet.restart('i2');
+      await after(5_000);
+      expect((await checkOf(fleet, leader)).level).toBe('degraded');
+    }
+  });
+
+  it("leaves a program's own check of that name at its interval", async () => {
+    await using fleet = await ZonedFleet.in('abc', {}, () => ({ zone: undefined, healthCheckIntervalMs: 600_000 }));
+    let calls = 0;
+    fleet.node('i1').addHealthCheck('zones', () => ({ level: 'healthy', message: `call ${++calls}` }));
+    await checkOf(fleet);
+    await fleet.node('i1').transferLeadership('i3');
+    await after(2_000);
+    expect(calls).toBe(1);
+  });
+
   it('moves with the leadership, before the next round of checks', async () => {
     await using fleet = await ZonedFleet.in('aab', {}, () => ({ healthCheckIntervalMs: 600_000 }));
     await after(65_000);

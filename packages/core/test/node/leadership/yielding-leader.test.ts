@@ -43,6 +43,17 @@ describe('a leader with yieldLeadership', () => {
     expect(fleet.elected.slice(1)).toEqual(['i1']);
   });
 
+  it('needs twice the uptime from a voter that has crashed since a transfer', async () => {
+    await using fleet = await withFlagOn(['i1', 'i3']);
+    await fleet.until(() => fleet.leaderId === 'i2');
+    await fleet.restart('i2');
+    await fleet.node('i1').transferLeadership('i1');
+    await after(110_000);
+    expect(fleet.leaderId).toBe('i1');
+    await after(20_000);
+    expect(fleet.leaderId).toBe('i2');
+  });
+
   it('transfers while a third voter is down', async () => {
     await using fleet = await withFlagOn([]);
     await fleet.crash('i2');
@@ -93,6 +104,11 @@ describe('a leader with yieldLeadership', () => {
     'gets no messages from the third voter': async (fleet) => {
       fleet.rewrite = (from, message, to) => (from === 'i3' && to === 'i2' ? null : message);
       await after(15_000);
+    },
+    'was silent a moment ago': async (fleet) => {
+      fleet.rewrite = (from, message) => (from === 'i2' ? null : message);
+      await after(3_000);
+      fleet.rewrite = (_from, message) => message;
     },
     'is stopping': async (fleet) => {
       // The stop waits for this call, which is lost on its way to the leader.

@@ -102,6 +102,19 @@ describe('a vacant vote goes to the zone with the fewest', () => {
     expect(fleet.slowestStopMs).toBeLessThan(2_500);
   });
 
+  it.each(['stop', 'lose'])('but not if instances under a minute old would get the majority: %s', async (how) => {
+    await using fleet = await ZonedFleet.in('abc', ofSmallFleet);
+    const [old] = await fleet.grow('a');
+    await after(61_000);
+    const release = await fleet.grow('bc');
+    await fleet.stop('i2');
+    await fleet[how]('i3');
+    await after(15_000);
+    expect(fleet.configuration.voters.toSorted()).toEqual(['i1', old, release[0]]);
+    await Promise.all(release.map((id) => fleet.lose(id)));
+    expect(await fleet.canWrite()).toBe(true);
+  });
+
   it('so nine instances survive the loss of a zone right after a rolling deploy', async () => {
     await using fleet = await ZonedFleet.in('abc');
     await fleet.grow('abcabc');
@@ -148,6 +161,22 @@ describe('a vote moves', () => {
     await fleet.until(() => fleet.configuration.voters.length === 3);
   });
 
+  it('twice to a zone whose instances keep crashing, and then only after two minutes', async () => {
+    await using fleet = await ZonedFleet.in('aab', ofSmallFleet);
+    for (const moves of [1, 2]) {
+      const [id] = await fleet.grow('c');
+      await after(65_000);
+      expect(fleet.moves).toHaveLength(moves);
+      await fleet.lose(id);
+      await after(15_000);
+    }
+    await fleet.grow('c');
+    await after(110_000);
+    expect(fleet.moves).toHaveLength(2);
+    await after(15_000);
+    expect(fleet.votes).toEqual([1, 1, 1]);
+  });
+
   it('away from a voter that restarts in a crowded zone', async () => {
     await using fleet = await ZonedFleet.in('abc', withoutCleanup);
     const [learner] = await fleet.grow('c');
@@ -182,6 +211,16 @@ describe('no vote moves', () => {
   const situations = {
     'to a learner whose disk hangs in an idle cluster': ['aaa', 'b', (fleet) => hang(fleet, 'i4')],
     "while a voter's disk hangs": ['aab', 'c', (fleet) => hang(fleet, 'i3')],
+    'to a learner that cannot reach a voter': ['aab', 'c', (fleet) => fleet.network.cut('i3', 'i4')],
+    'to a learner that was silent within the last minute': [
+      'aab',
+      'c',
+      (fleet) => {
+        const from = clock.now() + 30_000;
+        const isSilent = () => clock.now() > from && clock.now() < from + 3_000;
+        fleet.rewrite = (id, message) => (id === 'i4' && isSilent() ? null : message);
+      },
+    ],
     'while a voter is down': ['aab', 'c', (fleet) => fleet.crash('i3')],
     'to a member that the operator has demoted': ['aaa', 'b', (fleet) => fleet.node('i1').demoteNode('i4')],
     'to a learner without a zone': ['aaa', '', (fleet) => fleet.deployIn('b', { zone: undefined })],

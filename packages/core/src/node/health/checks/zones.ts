@@ -1,18 +1,21 @@
 import type { HealthFinding } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
 import { crowdedVoters, isProven, type MemberFacts } from '../../membership/zones.js';
+import type { Crowding } from '../../monitoring/crowding.js';
 import type { BuiltInProbe } from '../run-probe.js';
 
 const nextStep = 'run three or five voters in three zones, with fewer than half of them in each';
 
 /** On the leader, if a voter has a zone: whether the loss of one zone would end the quorum. */
-export function zonesCheck({ replica }: NodeContext, facts: MemberFacts): BuiltInProbe {
+export function zonesCheck({ replica, clock }: NodeContext, facts: MemberFacts, crowding: Crowding): BuiltInProbe {
   const applies = (): boolean =>
     replica.leadership !== null && replica.configuration.voters.some((id) => facts.zoneOf(id) !== undefined);
-  return Object.assign(() => (applies() ? findingOf(replica.configuration.voters, facts) : null), { applies });
+  const probe = (): HealthFinding | null =>
+    applies() ? findingOf(replica.configuration.voters, facts, crowding.hasLasted(clock.now())) : null;
+  return Object.assign(probe, { applies });
 }
 
-function findingOf(voters: readonly string[], facts: MemberFacts): HealthFinding {
+function findingOf(voters: readonly string[], facts: MemberFacts, hasLasted: boolean): HealthFinding {
   const crowded = crowdedVoters(voters, facts);
   if (crowded.length === 0) {
     const unknown = voters.filter((id) => facts.zoneOf(id) === undefined);
@@ -27,7 +30,7 @@ function findingOf(voters: readonly string[], facts: MemberFacts): HealthFinding
       return `losing zone ${zone} would lose the quorum: it has ${share} (${there.join(', ')})`;
     })
     .join('; ');
-  // A deploy passes through such states, and a voter that is down has a finding of its own.
-  const isSettled = voters.every((id) => isProven(id, facts));
-  return isSettled ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };
+  // A deploy passes through such states, but a voter that keeps restarting must not hide one that lasts.
+  const isDue = hasLasted || voters.every((id) => isProven(id, facts));
+  return isDue ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };
 }
