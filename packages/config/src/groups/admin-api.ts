@@ -44,7 +44,7 @@ export const adminApi = group('The HTTP interface for operators.', {
   ),
   tls: group('Serve the admin API over HTTPS.', {
     cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
-    key_file: optionalKey('Its private key, as PEM.', path()),
+    key_file: optionalKey('The private key of `cert_file`, as PEM.', path()),
     ca_file: optionalKey('The certificate authorities trusted for client certificates, as PEM.', path()),
     crl_file: optionalKey('The revocation lists for client certificates.', path(), {
       otherwise: '`security.crl_file`',
@@ -67,7 +67,7 @@ export const adminApi = group('The HTTP interface for operators.', {
   max_event_streams: key('The maximum number of open `/events` streams.', count({ min: 1 }), 1_024),
   max_client_connections: key('The maximum number of connections of `@raft/client`.', count({ min: 1 }), 4_096),
   max_client_watches: key(
-    'The maximum number of watches on all those connections.',
+    'The maximum number of watches on all connections of `@raft/client`.',
     count({ min: 1 }),
     Math.min(100_000, Math.floor(heapBytes() / 32_768)),
     { otherwise: 'one per 32 KiB of heap, at most 100,000' },

@@ -21,12 +21,12 @@ export const advanced = group('Settings that rarely need changing.', {
     },
     max_memory_usage: {
       about:
-        'The memory limit for the log, queues and in-flight messages. Near it, proposals are rejected; above it, the node is degraded.',
+        'The memory limit for the log, queues and in-flight messages. Near the limit, proposals are rejected; above the limit, the node is degraded.',
       min: 1_024 * 1_024,
     },
     enable_read_index: '`false`: linearizable reads go through the log, as writes do.',
     enable_leased_reads:
-      'Allow `lease` reads, which need no quorum round trip while the leader holds its lease. They rely on bounded clock drift.',
+      'Allow `lease` reads, which need no quorum round trip while the leader holds its lease. Lease reads rely on bounded clock drift.',
   }),
   require_config: key('Refuse to start when the configuration file is missing.', flag(), false),
   ...tuningKeys('advanced', {

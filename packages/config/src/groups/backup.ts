@@ -3,7 +3,7 @@ import { count, duration, path } from '../schema/value-type.js';
 import { encryptionKey } from './security.js';
 
 export const backup = group('Scheduled backups, written by this node.', {
-  directory: optionalKey('Where backups are written. Without it, none are.', path()),
+  directory: optionalKey('Where backups are written. Without this key, the node writes no scheduled backups.', path()),
   interval: key('The age of the newest backup at which the next one is written.', duration({ min: 1_000 }), 3_600_000),
   retain: key('How many backups of this node are kept.', count({ min: 1 }), 24),
   encryption_key: optionalKey(

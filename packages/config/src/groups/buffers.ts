@@ -11,8 +11,12 @@ export function bufferKeys() {
       size({ min: leastBytes }),
       { otherwise: 'an eighth of the heap, from 32 to 512 MiB' },
     ),
-    max_connection_buffered_bytes: optionalKey('The same for one connection.', size({ min: leastBytes }), {
-      otherwise: 'half of `max_buffered_bytes`',
-    }),
+    max_connection_buffered_bytes: optionalKey(
+      'The limit of `max_buffered_bytes` for a single connection.',
+      size({ min: leastBytes }),
+      {
+        otherwise: 'half of `max_buffered_bytes`',
+      },
+    ),
   };
 }

@@ -8,7 +8,7 @@ export const discovery = group('How nodes find each other. It never decides who 
     'static',
   ),
   endpoints: key(
-    "Where the registry is: `host:port` of DNS servers, URLs of Consul's agents or etcd's servers. They are tried in turn.",
+    "Where the registry is: `host:port` of DNS servers, URLs of Consul's agents or etcd's servers. The endpoints are tried in turn.",
     list(text()),
     [],
   ),
@@ -29,7 +29,7 @@ export const discovery = group('How nodes find each other. It never decides who 
   ttl: key('For `consul` and `etcd`: how long a registration outlives its node.', duration({ min: 1_000 }), 60_000),
   enable_watch: key('Watch the registry for changes. `false`: poll every `refresh_interval`.', flag(), true),
   auto_join: key(
-    'A node that belongs to no cluster requests to join the one that it discovers. `false`: it waits for an operator.',
+    'A node that belongs to no cluster requests to join the one that it discovers. `false`: the node waits until an operator adds it.',
     flag(),
     true,
   ),
@@ -39,12 +39,12 @@ export const discovery = group('How nodes find each other. It never decides who 
     false,
   ),
   remove_unlisted_after: optionalKey(
-    'The leader removes a member that has been both absent from the registry and silent for this long. It keeps `autopilot.min_quorum` voters.',
+    'The leader removes a member that has been both absent from the registry and silent for this long. At least `autopilot.min_quorum` voters remain.',
     duration(),
     { otherwise: 'never' },
   ),
   leave_on_stop: key(
-    'A graceful stop asks the leader to remove this node, for instances that never return. It keeps `autopilot.min_quorum` voters.',
+    'A graceful stop asks the leader to remove this node, for instances that never return. At least `autopilot.min_quorum` voters remain.',
     flag(),
     false,
   ),

@@ -16,20 +16,23 @@ export const etcdApi = group("etcd's v3 protocol, for a node whose state machine
   ),
   tls: group("Serve etcd's protocol over TLS.", {
     cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
-    key_file: optionalKey('Its private key, as PEM.', path()),
-    ca_file: optionalKey('Require client certificates from these authorities, as PEM. They give the role.', path()),
+    key_file: optionalKey('The private key of `cert_file`, as PEM.', path()),
+    ca_file: optionalKey(
+      'Require client certificates from these authorities, as PEM. The role comes from the client certificate.',
+      path(),
+    ),
     crl_file: optionalKey('The revocation lists for client certificates.', path(), {
       otherwise: '`security.crl_file`',
     }),
     ...tlsPolicyKeys('on this port'),
   }),
   default_role: optionalKey(
-    'The role of a client certificate that names none. Without it, such a client is denied.',
+    'The role of a client certificate that names none. Without this key, a certificate without a role is denied.',
     choice(['read', 'write', 'admin']),
   ),
   allow_unauthenticated: key('Required to listen on a non-loopback address without `tls.ca_file`.', flag(), false),
   max_request_size: key(
-    'The largest write. If `raft.max_command_bytes` differs from its default, that limits it too.',
+    'The largest write. If `raft.max_command_bytes` differs from its default, that key also limits the size of a write.',
     size({ min: 1, max: 256 * 1024 * 1024 }),
     1_536 * 1024,
   ),

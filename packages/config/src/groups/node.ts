@@ -7,8 +7,8 @@ const id = word('1 to 128 letters, digits, dots, underscores or hyphens', /^[A-Z
 /** An initial member. */
 const peer = z.strictObject({
   id: requiredKey('The `node_id` of that node.', id),
-  address: requiredKey('The host name or IP address at which the others reach it.', address()),
-  port: requiredKey('The port at which the others reach it.', port()),
+  address: requiredKey('The host name or IP address at which the other nodes reach the peer.', address()),
+  port: requiredKey('The port at which the other nodes reach the peer.', port()),
 });
 
 /** The top-level keys. */
@@ -23,18 +23,18 @@ export const nodeKeys = {
   bind_port: optionalKey('The port to listen on for other nodes; 0 is any free one.', listeningPort(), {
     otherwise: "this node's entry in `peers`, else 7000",
   }),
-  advertise_addr: optionalKey('The address at which other nodes reach this one.', address(), {
+  advertise_addr: optionalKey('The address at which other nodes reach this node.', address(), {
     otherwise: "this node's entry in `peers`, else `bind_addr`",
   }),
-  advertise_port: optionalKey('The port at which other nodes reach this one.', port(), {
+  advertise_port: optionalKey('The port at which other nodes reach this node.', port(), {
     otherwise: "this node's entry in `peers`, else `bind_port`",
   }),
   app_url: optionalKey(
-    "The origin at which the other members reach this node's application. `@raft/middleware` routes requests to it.",
+    "The origin at which the other members reach this node's application. `@raft/middleware` routes requests to this origin.",
     word('a URL without a path, such as http://node-1.example:3000', /^https?:\/\/[^\s/?#@]+\/?$/),
   ),
   zone: optionalKey(
-    'The availability zone, site or rack of this node. The cluster reports a zone whose loss would end its quorum. With `autopilot.max_voters`, it also spreads the votes over the zones.',
+    'The availability zone, site or rack of this node. The cluster reports a zone whose loss would end its quorum. With `autopilot.max_voters`, the leader also spreads the votes over the zones.',
     id,
   ),
   peers: key(

@@ -6,7 +6,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
   ...tuningKeys('raft', {
     heartbeat_interval: 'The interval between heartbeats of the leader.',
     election_timeout_min:
-      'A follower campaigns after receiving nothing from a leader for a random time between this and `election_timeout_max`.',
+      'A follower campaigns after receiving nothing from a leader for a random time between this value and `election_timeout_max`.',
     election_timeout_max:
       'The upper bound of the election timeout. Also roughly how long a cluster has no leader after its leader falls silent.',
   }),
@@ -23,8 +23,8 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     true,
   ),
   ...tuningKeys('raft', {
-    snapshot_interval: 'The interval between snapshots, if there are new entries. 0 turns this off.',
-    snapshot_threshold: 'Entries since the last snapshot that trigger a new one. 0 turns this off.',
+    snapshot_interval: 'The interval between snapshots, if there are new entries. 0 turns timed snapshots off.',
+    snapshot_threshold: 'Entries since the last snapshot that trigger a new snapshot. 0 turns this trigger off.',
     snapshot_min_bytes: {
       about:
         'How much the log must grow before `snapshot_threshold` applies. Raise it for fewer snapshots. ' +
@@ -44,12 +44,12 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     max_uncommitted_bytes:
       'Above this many uncommitted bytes, proposals are rejected with `RAFT_OVERLOADED`, which is retryable.',
     max_command_bytes:
-      "A larger command is rejected with `RAFT_COMMAND_TOO_LARGE`. While it has its default, a write through etcd's protocol may have twice as much.",
+      "A larger command is rejected with `RAFT_COMMAND_TOO_LARGE`. While this key has its default, a write through etcd's protocol may have twice as much.",
     max_pending_proposals:
       'Above this many pending requests, proposals are rejected with `RAFT_OVERLOADED`, which is retryable.',
     limit_apply_backlog:
       'Keeps at most about a second of work in the log, so that reads and locks outlast a spike of slow commands. ' +
-      'It takes effect once every reachable member has it. See [Overload](limits.md#overload).',
+      'The limit takes effect once every reachable member has this setting. See [Overload](limits.md#overload).',
     apply_timeout: 'The default timeout of `apply`.',
     read_timeout: 'The default timeout of reads.',
     membership_timeout: 'The default timeout of membership changes and leadership transfers.',

@@ -20,7 +20,10 @@ export const security = group('Peer authentication, and encryption in transit an
     "This node's certificate and any intermediates, as PEM or DER. Replace the file, and the node uses the new one at once.",
     path(),
   ),
-  key_file: optionalKey('Its private key, as PEM or DER. It may be the same file.', path()),
+  key_file: optionalKey(
+    'The private key of `cert_file`, as PEM or DER. The key and the certificate may be in one file.',
+    path(),
+  ),
   key_passphrase: optionalKey(
     'The passphrase of `key_file`, and of that key under `admin_api.tls` and `etcd_api.tls`, if they are encrypted.',
     secret(),

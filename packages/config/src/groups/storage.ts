@@ -52,7 +52,7 @@ const postgres = group('Only for `type: postgres`.', {
   ),
   dsn_file: secretFileKey('dsn'),
   schema: optionalKey(
-    'The schema of this node. No two nodes share one.',
+    'The schema of this node. Each node needs its own schema.',
     text('a name of at most 63 bytes', /^[^\0]{1,63}$/),
     {
       otherwise: '`raft_` and the `node_id`',

@@ -43,7 +43,7 @@ export const transport = group('Communication between nodes.', {
   compression_level: key('A lower level is faster, and a higher one compresses more.', count({ min: 1, max: 9 }), 6),
   compression_threshold: key('Smaller messages are sent uncompressed.', size(), KiB),
   enable_multiplexing: key(
-    'One connection for each peer and lane. `false`: one for each type of message.',
+    'One connection for each peer and lane. `false`: one connection for each type of message.',
     flag(),
     true,
   ),
