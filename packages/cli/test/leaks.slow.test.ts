@@ -174,7 +174,9 @@ describe.each(['grpc', 'tcp'])('%s', (transport) => {
   once('the secret is changed, while a member keeps the old one', async () => {
     const [n1, n2, n3] = cluster.members;
     const security = { cluster_secret: randomBytes(32).toString('base64') };
-    expect(guide).toContain('[Change it](operations.md#change-the-transport-or-the-secret), which stops all members');
+    expect(guide).toContain(
+      '[Change the secret](operations.md#change-the-transport-or-the-secret), which stops all members',
+    );
     // No client is served while all members are stopped.
     await bystander.close();
     await cluster.restart(cluster.members, security, [n1, n2]);
