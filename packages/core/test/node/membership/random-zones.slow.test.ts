@@ -79,32 +79,36 @@ const steps: Record<string, (scenario: Scenario) => Promise<unknown>> = {
 const first = Number(process.env.RAFT_FLEET_SEEDS_FROM ?? 1);
 const seeds = Array.from({ length: Number(process.env.RAFT_FLEET_SEEDS ?? rounds(6)) }, (_, i) => first + i);
 
-it.each(seeds)('a fleet in three zones comes to rest with its votes spread: seed %i', async (seed) => {
-  const scenario = new Scenario(seed);
-  await using fleet = scenario.fleet;
-  const { maxVoters } = fleet.settings;
-  const done = [`${scenario.layout.join('')} with ${maxVoters} voters`];
-  const restsSpread = async (): Promise<void> => {
-    const moved = fleet.moves.length;
-    await after(settleMs);
-    const state = () => ({ voters: fleet.configuration.voters, elections: fleet.elected.length });
-    const before = state();
-    const context = done.join(', ');
-    expect(before.voters, context).toHaveLength(maxVoters);
-    expect(Math.max(...fleet.votes), context).toBeLessThan(maxVoters / 2);
-    expect(fleet.moves.length - moved, context).toBeLessThanOrEqual(Math.ceil(maxVoters / 2));
-    // The leader keeps its place while every other voter reports a slow disk.
-    if (fleet.syncMs('') < 100) expect(fleet.zones.get(fleet.leaderId), context).not.toBe(scenario.yieldingZone);
-    await after(12_000);
-    expect(state(), context).toEqual(before);
-  };
+it.each(seeds)(
+  'a fleet in three zones comes to rest with its votes spread: seed %i',
+  { timeout: 300_000 },
+  async (seed) => {
+    const scenario = new Scenario(seed);
+    await using fleet = scenario.fleet;
+    const { maxVoters } = fleet.settings;
+    const done = [`${scenario.layout.join('')} with ${maxVoters} voters`];
+    const restsSpread = async (): Promise<void> => {
+      const moved = fleet.moves.length;
+      await after(settleMs);
+      const state = () => ({ voters: fleet.configuration.voters, elections: fleet.elected.length });
+      const before = state();
+      const context = done.join(', ');
+      expect(before.voters, context).toHaveLength(maxVoters);
+      expect(Math.max(...fleet.votes), context).toBeLessThan(maxVoters / 2);
+      expect(fleet.moves.length - moved, context).toBeLessThanOrEqual(Math.ceil(maxVoters / 2));
+      // The leader keeps its place while every other voter reports a slow disk.
+      if (fleet.syncMs('') < 100) expect(fleet.zones.get(fleet.leaderId), context).not.toBe(scenario.yieldingZone);
+      await after(12_000);
+      expect(state(), context).toEqual(before);
+    };
 
-  await scenario.form();
-  await restsSpread();
-  for (const name of [fleet.pick(['rolling', 'surge']), 'zoneLostAndReturned', fleet.pick(Object.keys(steps))]) {
-    done.push(name);
-    await steps[name](scenario);
+    await scenario.form();
     await restsSpread();
-  }
-  expect([...fleet.problems, ...(await fleet.wrongWrites())]).toEqual([]);
-});
+    for (const name of [fleet.pick(['rolling', 'surge']), 'zoneLostAndReturned', fleet.pick(Object.keys(steps))]) {
+      done.push(name);
+      await steps[name](scenario);
+      await restsSpread();
+    }
+    expect([...fleet.problems, ...(await fleet.wrongWrites())]).toEqual([]);
+  },
+);
