@@ -23,7 +23,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/reads/watch.ts': ['openWatch', 'changes()'],
   'core/src/node/writes/commands.ts': ['encode()', 'validate()', 'versionOf()', 'apply()'],
   'core/src/node/apply/machine-runner.ts': ['onWake', 'decode()'],
-  'core/src/node/apply/machine-errors.ts': ['X()'],
+  'core/src/node/apply/machine-errors.ts': ['X()', 'snapshot()'],
   'core/src/node/apply/machine-warnings.ts': ['restore()', 'nextWakeTime()', 'onWake()'],
   'core/src/node/monitoring/quota.ts': ['quotaUsage()'],
   'core/src/node/config/machine-methods.ts': [
@@ -36,7 +36,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
     'create()',
     'RaftNode',
   ],
-  'core/src/node/apply/capturer.ts': ['persistThrough', 'lastApplied', 'snapshot()'],
+  'core/src/node/apply/capturer.ts': ['persistThrough', 'lastApplied'],
   'core/src/sessions/responses.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],
   'core/src/storage/session-storage.ts': ['open()'],

@@ -6,8 +6,7 @@ import type { Sessions } from '../../sessions/sessions.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { diskAdvice } from './disk-advice.js';
-import { describeFailure } from './machine-errors.js';
+import { SnapshotMethodError } from './machine-errors.js';
 
 /**
  * How long a restore waits for the state machine's snapshot streams to close. Without a limit, a stream that hangs
@@ -35,18 +34,6 @@ export interface CapturerParts extends Pick<ContextWith<'machineCalls'>, 'clock'
   readonly runner: { readonly version: number };
 }
 
-/** Names `snapshot` in its error. The snapshotter reports the failure, and tries again later. */
-function snapshotFailure(index: number, error: unknown): unknown {
-  if (error instanceof RaftError) return error;
-  const what = describeFailure({ method: 'snapshot', place: `at entry ${index}` }, error);
-  const next =
-    diskAdvice(error) === undefined ? 'Repair snapshot() or what it depends on' : 'Free some space on its disk';
-  return new SnapshotMethodError(`${what}. ${next}: the log grows until a snapshot succeeds`, { cause: error });
-}
-
-/** An error of the state machine's `snapshot` or of its stream, which is the `cause`. */
-export class SnapshotMethodError extends Error {}
-
 /** Captures the sessions and the state machine. The applier calls it between two applies. */
 export class Capturer {
   /** Rejects the pending wait for the state machine's `snapshot()`; null until there has been such a wait. */
@@ -64,7 +51,7 @@ export class Capturer {
     const isPersistent = isMethod(stateMachine.lastApplied);
     const context = isPersistent ? { version, index: position.index } : { version };
     const fail = (error: unknown): never => {
-      throw snapshotFailure(position.index, error);
+      throw error instanceof RaftError ? error : new SnapshotMethodError(position.index, error);
     };
     let chunks: AsyncIterator<Uint8Array>;
     try {

@@ -33,6 +33,23 @@ export function methodFailure(call: MethodCall, error: unknown): RaftError {
   return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { method: call.method } });
 }
 
+/** An error of `snapshot` or of its stream, on the way to the code that reports it. That code gives users the `original`. */
+export class SnapshotMethodError extends Error {
+  readonly nextStep: string;
+
+  constructor(index: number, cause: unknown) {
+    super(describeFailure({ method: 'snapshot', place: `at entry ${index}` }, cause), { cause });
+    const next =
+      diskAdvice(cause) === undefined ? 'Repair snapshot() or what it depends on' : 'Free some space on its disk';
+    this.nextStep = `${next}: the log grows until a snapshot succeeds`;
+  }
+
+  /** What the state machine has thrown, if `error` is of this class; otherwise `error` itself. */
+  static original(error: unknown): unknown {
+    return error instanceof SnapshotMethodError ? error.cause : error;
+  }
+}
+
 /** Awaits a call of the state machine whose error must stop the node. */
 export async function callMethod<T>(call: MethodCall, run: () => T | Promise<T>): Promise<T> {
   try {

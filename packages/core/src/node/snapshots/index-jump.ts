@@ -1,6 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Applier } from '../apply/applier.js';
+import { SnapshotMethodError } from '../apply/machine-errors.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { receivedKey } from './receiver.js';
 import type { Snapshotter } from './snapshotter.js';
@@ -59,9 +60,10 @@ export class IndexJump {
     logger.info({ from: capture.index, to: index }, 'the log continues above every index of the lost cluster');
   }
 
-  private fail(cause: unknown): void {
+  private fail(error: unknown): void {
     if (this.stopped) return;
-    const what = `the first snapshot of the restored or recovered cluster failed: ${RaftError.from(cause).message}`;
+    const what = `the first snapshot of the restored or recovered cluster failed: ${RaftError.from(error).message}`;
+    const cause = SnapshotMethodError.original(error);
     const next =
       'Nothing was lost. Free disk space, or fix how the state machine writes its snapshot, and start the node again';
     this.parts.onFailure(new RaftError('RAFT_SNAPSHOT_FAILED', `${what}. ${next}`, { cause, fatal: true }));

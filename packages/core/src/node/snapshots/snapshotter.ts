@@ -7,7 +7,8 @@ import type { SnapshotKey } from '../../disk/keys.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { chunksOf } from '../../util/chunks.js';
 import type { Applier } from '../apply/applier.js';
-import { type Capture, SnapshotMethodError } from '../apply/capturer.js';
+import type { Capture } from '../apply/capturer.js';
+import { SnapshotMethodError } from '../apply/machine-errors.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { SnapshotRoom } from './room.js';
@@ -94,9 +95,10 @@ export class Snapshotter {
     const done = (this.last === null ? work() : this.last.then(work, work))
       .catch((error: unknown) => {
         if (error instanceof RaftError && untimely.has(error.code)) throw error;
-        const message = `the snapshot failed: ${RaftError.from(error).message}`;
-        const cause = error instanceof SnapshotMethodError ? error.cause : error;
-        const failure = new RaftError('RAFT_SNAPSHOT_FAILED', `${message}; nothing was lost`, { cause });
+        const next = error instanceof SnapshotMethodError ? `. ${error.nextStep}` : '';
+        const message = `the snapshot failed: ${RaftError.from(error).message}; nothing was lost${next}`;
+        const cause = SnapshotMethodError.original(error);
+        const failure = new RaftError('RAFT_SNAPSHOT_FAILED', message, { cause });
         this.parts.onFailed(failure, kind);
         throw failure;
       })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
-import { jsonCodec, memoryStorage, RaftError } from '../../../src/index.js';
+import { jsonCodec, memoryStorage, RaftError, RaftNode } from '../../../src/index.js';
 import { TestCluster, until } from '../support/cluster.js';
 import { Counter } from '../support/counter.js';
 
@@ -68,6 +68,14 @@ describe('the error that stops a node names', () => {
     expectNamed(await closed, 'restore', /on the snapshot at entry \d+/);
   });
 
+  it('snapshot, if that fails in a cluster that was just recovered', async () => {
+    const { cluster } = await withSnapshot();
+    await RaftNode.recoverCluster({ nodeId: 'a', storage: cluster.storages.get('a') });
+    const node = await cluster.start('a', counterWith({ snapshot: fail }));
+    const message = expect.stringContaining('snapshot() of the state machine failed');
+    await expect(node.closed).rejects.toMatchObject({ code: 'RAFT_SNAPSHOT_FAILED', cause: bug, message });
+  });
+
   it('lastApplied', async () => {
     await using cluster = new TestCluster(['a']);
     expectNamed(
@@ -106,7 +114,7 @@ describe('a node keeps running, and names', () => {
     await using cluster = await TestCluster.start(['a'], counterWith({ snapshot }));
     const { index } = await cluster.node('a').apply({ add: 1 });
     const message = expect.stringContaining(
-      `snapshot() of the state machine failed at entry ${index}: ${bug.message}. Repair`,
+      `snapshot() of the state machine failed at entry ${index}: ${bug.message}; nothing was lost. Repair`,
     );
     await expect(cluster.node('a').snapshot()).rejects.toMatchObject({
       code: 'RAFT_SNAPSHOT_FAILED',
