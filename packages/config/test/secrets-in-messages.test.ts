@@ -111,4 +111,7 @@ it('an unknown key of plain words is named, unless a comma may have split it fro
   expect(split).toContain('quote a value that contains a comma');
   expect(split).not.toMatch(/correct|horse|battery/);
   expect(await shownBy(fileWith('security:\n  cluster_secret: correct\n  horse: 1'))).toContain('security.horse');
+  for (const quoted of ['"correct"', "'correct'"]) {
+    expect(await shownBy(fileWith(`security: { cluster_secret: ${quoted}, horse: 1 }`))).toContain('security.horse');
+  }
 });

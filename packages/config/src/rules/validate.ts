@@ -82,6 +82,7 @@ function isBesideSecret(path: Path, given: Layer): boolean {
   const parent = path.slice(0, -1);
   return Object.keys(valueAt(given.values, parent) ?? {}).some((name) => {
     const other = given.originOf([...parent, name]);
-    return line !== null && other.line === line && other.source === source && isInSecret([...parent, name]);
+    const isOnSameLine = line !== null && other.line === line && other.source === source;
+    return isOnSameLine && other.isQuoted !== true && isInSecret([...parent, name]);
   });
 }

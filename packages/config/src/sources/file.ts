@@ -36,7 +36,7 @@ export async function fileSource(file: string, sections: readonly string[], repo
 
 /** A configuration in code: the keys themselves, or under `consensus` as in a file. */
 export function objectSource(given: object, sections: readonly string[], report: Report): Source {
-  const document = { content: given, lineOf: () => null, isAliased: () => false };
+  const document = { content: given, lineOf: () => null, isQuoted: () => false, isAliased: () => false };
   return { ...split(document, 'the given configuration', sections, report), kind: 'code' };
 }
 
@@ -67,7 +67,10 @@ function withoutRoot([first]: readonly ParsedDocument[]): TextError {
 }
 
 function split(document: ParsedDocument, source: string, sections: readonly string[], report: Report) {
-  const at = (root: Path) => (path: Path) => ({ source, line: document.lineOf([...root, ...path]) });
+  const at = (root: Path) => (path: Path) => {
+    const full = [...root, ...path];
+    return { source, line: document.lineOf(full), isQuoted: document.isQuoted(full) };
+  };
   const content = isTree(document.content) ? document.content : {};
   const whole: Layer = { values: content, originOf: at([]) };
   const [root, second] = rootsIn(content);

@@ -5,6 +5,8 @@ export interface Origin {
   /** A file, an environment variable, or "the given configuration" for code. */
   readonly source: string;
   readonly line: number | null;
+  /** Whether a file has the value in quotes, so that no comma can have ended it. */
+  readonly isQuoted?: boolean;
 }
 
 /** The values of one source, without defaults. */

@@ -125,7 +125,8 @@ export class Normalizer {
       const text = this.#expanded(item, { ...type, form: 'text', read: String }, inner, kind);
       if (typeof text !== 'string') return text;
       // No id has a colon. The password of `user:password@host` would appear in messages as a part of the id.
-      if (/^[^=@]*:.*@/s.test(text)) return this.#report(inner, { must: 'have no password: write ID=host:port' });
+      if (/^[^=@]*:.*@/s.test(text))
+        return this.#report(inner, { must: 'be ID=host:port, without a scheme, user or password' });
       return this.#section(peerOf(text), inner, 'variable');
     });
   }

@@ -10,6 +10,8 @@ export interface ParsedDocument {
   readonly content: unknown;
   /** The line of the key or item at `path`, or of its closest parent that exists. */
   lineOf(path: Path): number | null;
+  /** Whether the value at `path` is text in quotes. */
+  isQuoted(path: Path): boolean;
   /** Whether an alias refers to the value at `path`, or to a part of it. */
   isAliased(path: Path): boolean;
 }
@@ -57,7 +59,11 @@ export class TreeBuilder {
       const value = valueAt(content, path);
       return isTree(value) && Object.keys(value).some((name) => this.#aliased.has(memberAt([...path, name])?.node));
     };
-    return { content, lineOf, isAliased };
+    const isQuoted = (path: Path): boolean => {
+      const node = memberAt(path)?.node;
+      return this.#yaml.isScalar(node) && (node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE');
+    };
+    return { content, lineOf, isQuoted, isAliased };
   }
 
   #value(node: unknown): unknown {
