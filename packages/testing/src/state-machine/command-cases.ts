@@ -82,7 +82,8 @@ export function commandCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
         }
         before = after;
       }
-      const next = 'Members that differ would go unnoticed: let the digest follow every change of every record';
+      const next =
+        'Members that differ would go unnoticed: let the digest follow every change of every record, and of a log index that answers show';
       if (missed !== undefined) throw new Error(`${missed}. ${next}`);
     },
   };
