@@ -9,13 +9,13 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { upgradeChart } from '../upgrade/chart-values.mjs';
 import { rollDatabase } from '../upgrade/database.mjs';
 import { rehearseUpgrade } from '../upgrade/operator.mjs';
+import { upgradeParts } from '../upgrade/parts.mjs';
 import { copyWithTodaysBuild } from '../upgrade/release-copy.mjs';
 import { compileReleasedManual } from '../upgrade/released-manual.mjs';
 import { runReleasedTests } from '../upgrade/released-tests.mjs';
 import { upgradeCluster, variants } from '../upgrade/rolling.mjs';
 import { shareQueue } from '../upgrade/shared-queue.mjs';
 
-const allParts = ['cluster', 'operator', 'jobs', 'database', 'manual', 'tests'];
 const usage = `usage: npm run verify -- upgrade [options]
   --release R       a pinned version, a commit or a built checkout (default: every pinned release, built from git)
   --parts A,B       only these parts
@@ -44,8 +44,8 @@ export async function run({ args, log }) {
       files: { type: 'string' },
     },
   });
-  const parts = values.parts?.split(',') ?? allParts;
-  if (!parts.every((part) => allParts.includes(part))) rejectArguments(`unknown part in "${values.parts}"`, usage);
+  const parts = values.parts?.split(',') ?? upgradeParts;
+  if (!parts.every((part) => upgradeParts.includes(part))) rejectArguments(`unknown part in "${values.parts}"`, usage);
   const chosen = variants.filter(({ engine }) => engine === (values.store ?? engine));
   if (chosen.length === 0) rejectArguments('--store must be sqlite, leveldb, rocksdb, lmdb or postgres', usage);
   /** @type {Record<string, { problems: number, seconds: number }>} */
