@@ -66,3 +66,12 @@ it('a removal waits for the renewal that is under way, and none follows', async 
   await vi.advanceTimersByTimeAsync(60_000);
   expect([erase.mock.calls.length, renew.mock.calls.length]).toEqual([1, 1]);
 });
+
+it('a close during a renewal logs no failure, and leaves no timer', async () => {
+  const { keeper, renew, lines } = await registered(async () => ({ state: 'renewed' }));
+  renew.mockImplementation((_, ending) => new Promise((_, reject) => ending.addEventListener('abort', reject)));
+  await vi.advanceTimersByTimeAsync(20_000);
+  keeper.close();
+  await vi.advanceTimersByTimeAsync(0);
+  expect([renew.mock.calls.length, lines, vi.getTimerCount()]).toEqual([1, [], 0]);
+});

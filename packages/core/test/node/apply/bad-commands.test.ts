@@ -93,6 +93,29 @@ describe('a quiet cluster whose members run different code', () => {
     ).toEqual([]);
   });
 
+  it('changes its digest in two deploys, of which the first has none', async () => {
+    const withDigest = (prefix) => ({
+      stateMachine: counter(
+        prefix && {
+          digest(this: Counter) {
+            return `${prefix}${this.total}`;
+          },
+        },
+      ),
+    });
+    await using cluster = new TestCluster(['a', 'b', 'c']);
+    await Promise.all(cluster.ids.map((id) => cluster.start(id, withDigest('old'))));
+    for (const prefix of [null, 'new']) {
+      for (const id of cluster.ids) {
+        await cluster.node(id).applyMany(Array(150).fill({ add: 1 }));
+        await cluster.node(id).stop();
+        await cluster.start(id, withDigest(prefix));
+        await after(3_000);
+      }
+    }
+    for (const id of cluster.ids) expect((await cluster.node(id).read('total')).value).toBe(900);
+  });
+
   it('stops the member whose digest differs', async () => {
     expect((await errorsAfter({ digest: () => 1 }, { digest: () => 2 })).states).toEqual([
       'failed',

@@ -23,3 +23,27 @@ it('a member with two addresses is dialled at the first for a while, and then at
   for (; now < 10_000; now += 10) members.unreachable('b');
   expect(dialled).toEqual(['elsewhere', 'memory', 'elsewhere', 'memory', 'elsewhere']);
 });
+
+it('an answer counts only for the address that was probed, because a copy may run at the next one', () => {
+  const configuration = votersOnly([{ ...addressOf('b'), incarnation: 'b1' }]);
+  const elsewhere = { ...addressOf('b'), address: 'elsewhere' };
+  const members = new AddressBook(
+    contextWith({
+      replica: { id: 'a', configuration, committedConfiguration: configuration },
+      transport: { addPeer: () => {} },
+      accepted: () => [],
+      options: { peers: [elsewhere] },
+      discoveredPeers: null,
+      isReached: () => false,
+      lostSince: () => Number.NEGATIVE_INFINITY,
+    }),
+  );
+  members.syncPeers();
+  members.answeredAt('b', addressOf('b'));
+  expect(members.awaitsAnswer('b')).toBe(false);
+  members.unreachable('b');
+  expect(members.dialled('b')?.address).toBe('elsewhere');
+  expect(members.awaitsAnswer('b')).toBe(true);
+  members.answeredAt('b', elsewhere);
+  expect(members.awaitsAnswer('b')).toBe(false);
+});

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MemoryRegistry } from '../../../src/index.js';
+import { MemoryRegistry, memoryDiscovery } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { at, peersAt, Sites } from '../support/sites.js';
 
@@ -35,6 +35,14 @@ it('a moved member whose peers are all wrong names the entries', async () => {
 it.each(['b', 'abc'])('%s return at new addresses in the registry', async (moved) => {
   await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
   await Promise.all([...moved].map((id) => sites.restart(id, {}, 'new')));
+  await sites.expectUnharmed();
+});
+
+it('a member returns at a new address while the registry is down', async () => {
+  await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
+  const fail = () => Promise.reject(new Error('the registry is down'));
+  const discovery = { ...memoryDiscovery({ registry: new MemoryRegistry() }), getNodes: fail, register: fail };
+  await sites.restart('b', { discovery }, 'new');
   await sites.expectUnharmed();
 });
 

@@ -74,8 +74,10 @@ describe('a disk that stalls', () => {
     expect(await findings()).toEqual({});
   });
 
-  it('is not the finding for an event loop that stalls', async () => {
+  it.each([0, 500])('is not the finding for an event loop that stalls, after a sync of %i ms', async (ms) => {
     const { a, syncMs, findings } = await slowCluster('a');
+    syncMs.a = ms;
+    await a.apply({});
     syncMs.a = 2;
     const blocker = repeatFor(25_000, () => after(1).then(() => block(400)));
     await repeatFor(22_000, () => a.apply({}));

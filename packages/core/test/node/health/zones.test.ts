@@ -44,6 +44,16 @@ describe('the health check zones', () => {
     }
   });
 
+  it('gives a later deploy its minute again, after the zones were even', async () => {
+    await using fleet = await ZonedFleet.in('aab', {});
+    await after(65_000);
+    await fleet.restart('i2', { zone: 'c' });
+    await after(5_000);
+    await fleet.restart('i2', { zone: 'a' });
+    await after(5_000);
+    expect(await checkOf(fleet)).toMatchObject({ level: 'healthy', message: expect.stringContaining('losing zone a') });
+  });
+
   it("leaves a program's own check of that name at its interval", async () => {
     await using fleet = await ZonedFleet.in('abc', {}, () => ({ zone: undefined, healthCheckIntervalMs: 600_000 }));
     let calls = 0;

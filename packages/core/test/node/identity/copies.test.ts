@@ -163,6 +163,25 @@ it('a member of a test system that starts while the original has no leader does 
   await sites.expectUnharmed();
 });
 
+it(
+  'a member of a test system with its own peers does not lead an original that has no leader for minutes',
+  variant,
+  async () => {
+    await using sites = await Sites.form();
+    const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+    await sites.untilAllWrite(copies);
+    await sites.stop(sites.members.a!, sites.members.b!);
+    await after(12_000);
+    const d = await sites.start('copy', 'd', { peers: peersAt('copy', 'abcd') });
+    await copies[0]!.node.addNode('d', 'd.copy', 7000);
+    await d.node.transferLeadership('d');
+    await sites.untilAllWrite([d]);
+    await after(120_000);
+    await Promise.all([sites.restart('a'), sites.restart('b')]);
+    await sites.expectUnharmed();
+  },
+);
+
 it('a member that was down when a copy started does not turn to it while the original restarts', variant, async () => {
   await using sites = await Sites.form();
   await sites.stop(sites.members.b!);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isSettled } from '../../../src/node/membership/zones.js';
 import { after, clock } from '../support/clock.js';
 import { TestCluster } from '../support/cluster.js';
 import { MiB, withSpace } from '../support/disk-space.js';
@@ -167,6 +168,23 @@ describe('a vote moves', () => {
     expect(fleet.configuration.voters).toEqual(['i1', 'i4', 'i5']);
     await fleet.node('i1').removeNode('i5');
     await fleet.until(() => fleet.configuration.voters.length === 3);
+  });
+
+  it('after one minute again, once the earlier moves to the zone are an hour old', { tags: ['variant'] }, async () => {
+    await using fleet = await ZonedFleet.in('aab', ofSmallFleet);
+    for (const pauseMs of [15_000, 3_600_000, 0]) {
+      const [id] = await fleet.grow('c');
+      await after(65_000);
+      expect(fleet.votes).toEqual([1, 1, 1]);
+      await fleet.lose(id);
+      await after(pauseMs);
+    }
+    expect(fleet.moves).toHaveLength(3);
+  });
+
+  it('to a learner that has run for 16 minutes, however many moves came before', () => {
+    const settlesAfter = (ms: number) => isSettled('i4', { steadyMsOf: () => ms }, 20);
+    expect([settlesAfter(959_000), settlesAfter(960_000)]).toEqual([false, true]);
   });
 
   it('twice to a zone whose instances keep crashing, and then only after two minutes', async () => {
