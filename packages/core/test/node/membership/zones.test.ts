@@ -170,7 +170,10 @@ describe('a vote moves', () => {
     await fleet.until(() => fleet.configuration.voters.length === 3);
   });
 
-  it('after one minute again, once the earlier moves to the zone are an hour old', { tags: ['variant'], timeout: 180_000 }, async () => {
+  it('after one minute again, once the earlier moves to the zone are an hour old', {
+    tags: ['variant'],
+    timeout: 180_000,
+  }, async () => {
     await using fleet = await ZonedFleet.in('aab', ofSmallFleet);
     for (const pauseMs of [15_000, 3_600_000, 0]) {
       const [id] = await fleet.grow('c');
