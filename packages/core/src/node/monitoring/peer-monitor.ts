@@ -1,6 +1,6 @@
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { WallOffset } from '../control/clock-proposer.js';
-import { silenceOf } from '../loop/failure-detector.js';
+import { statusOf } from '../loop/failure-detector.js';
 import type { Introduction } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ClockSkew } from './clock-skew.js';
@@ -11,8 +11,6 @@ const askEveryMs = 1_000;
 const refreshEveryMs = 10_000;
 /** A round trip that is this much longer than the last ones is measured again soon, to tell a slow link from a pause. */
 const jitterMs = 50;
-/** A healthy process can pause for this long, as for a garbage collection, however short its election timeout is. */
-const minBreakMs = 2_000;
 
 interface Peer {
   introduction: Introduction | null;
@@ -20,7 +18,7 @@ interface Peer {
   bootedAt: number;
   /** Why messages to the peer are lost, and since when; null while they arrive. */
   lost: { readonly reason: string; readonly since: number } | null;
-  /** When the peer became a member for this node, or last had a break in its reachability. */
+  /** When the peer became a member for this node, or was last out of reach for an election timeout. */
   brokenAt: number;
   askedAt: number;
   respondedAt: number;
@@ -156,8 +154,8 @@ export class Peers {
   /** A connection that is replaced at once is no break. A silent link is one, even if the transport reports no loss. */
   private isOutOfReach(id: string, { lost }: Peer, now: number): boolean {
     const { replica, options } = this.parts;
-    const silenceMs = Math.max(lost === null ? 0 : now - lost.since, silenceOf(replica, id, now) ?? 0);
-    return silenceMs >= Math.max(options.electionTimeoutMinMs, minBreakMs);
+    if (lost !== null && now - lost.since >= options.electionTimeoutMinMs) return true;
+    return (statusOf(replica, id, now) ?? 'active') !== 'active';
   }
 
   private introduced(id: string, introduction: Introduction): void {

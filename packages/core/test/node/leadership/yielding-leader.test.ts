@@ -105,9 +105,9 @@ describe('a leader with yieldLeadership', () => {
       fleet.rewrite = (from, message, to) => (from === 'i3' && to === 'i2' ? null : message);
       await after(15_000);
     },
-    'was silent a moment ago': async (fleet) => {
+    'was silent for just over an election timeout a moment ago': async (fleet) => {
       fleet.rewrite = (from, message) => (from === 'i2' ? null : message);
-      await after(3_000);
+      await after(1_400);
       fleet.rewrite = (_from, message) => message;
     },
     'is stopping': async (fleet) => {

@@ -131,14 +131,6 @@ describe('a vacant vote goes to the zone with the fewest', () => {
 });
 
 describe('a vote moves', () => {
-  it('to a learner that pauses for longer than an election timeout, as for a garbage collection', async () => {
-    await using fleet = await ZonedFleet.in('aab', withoutCleanup);
-    await fleet.grow('c');
-    fleet.rewrite = (id, message) => (id === 'i4' && clock.now() % 30_000 < 1_400 ? null : message);
-    await after(90_000);
-    expect(fleet.votes).toEqual([1, 1, 1]);
-  });
-
   it('back to a zone that has returned, in one change and without an election', async () => {
     await using fleet = await ZonedFleet.in('abc');
     await fleet.grow('bcbc');
