@@ -50,6 +50,7 @@ export class ListedAddresses {
     const source =
       this.#configured(id) === undefined && this.#parts.discoveredPeers !== null ? 'the registry' : 'peers';
     const listed = this.#placesOf(id)[0];
+    if (listed === undefined && this.#parts.discoveredPeers?.hasResponded === false) return null;
     return listed === undefined
       ? `${source} does not list ${id}`
       : `${source} lists ${id} at ${listed.address}:${listed.port}`;

@@ -136,9 +136,14 @@ export class PeerContact {
     return leader !== null && members.hasAnswered(leader) ? members.dialled(leader) : null;
   }
 
+  /**
+   * A member that has answered gets all messages, so the address can do no further harm. A new member needs the address
+   * while it replays configurations from before this node's move.
+   */
   #addressFor(id: string): Place | null {
-    const place = this.#parts.members.dialled(id);
-    return place === null || this.#listed.mayTell(id, place) ? this.#parts.ownAddress() : null;
+    const { members, ownAddress } = this.#parts;
+    const place = members.dialled(id);
+    return place === null || members.hasAnswered(id) || this.#listed.mayTell(id, place) ? ownAddress() : null;
   }
 
   #asked(from: PeerIdentity, { address, port, waitedMs, ignoredMs = 0 }: ProbeRequest): void {

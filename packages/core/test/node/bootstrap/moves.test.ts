@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MemoryRegistry, memoryDiscovery } from '../../../src/index.js';
-import { after } from '../support/clock.js';
+import { after, until } from '../support/clock.js';
 import { at, peersAt, Sites } from '../support/sites.js';
 
 const variant = { tags: ['variant'] };
@@ -63,6 +63,60 @@ it('all are moved by updateNode, and restart with the old peers', variant, async
     await sites.untilAllWrite();
   }
   await Promise.all([...'abc'].map((id) => sites.restart(id)));
+  await sites.expectUnharmed();
+});
+
+it.each(['added', 'added while its leader crashes', 'replaced'])(
+  'an empty member that no peers name is %s, and replays addresses from before a move',
+  async (how) => {
+    await using sites = await Sites.form();
+    for (let i = 0; i < 30; i++) await sites.members.a!.node.apply('x'.repeat(100_000));
+    await Promise.all([...'abc'].map((id) => sites.restart(id, { peers: peersAt('new') }, 'new')));
+    await after(20_000);
+    await sites.members.a!.node.transferLeadership('a');
+    const { node } = sites.members.b!;
+    const d = await sites.start('new', 'd', { peers: [] });
+    const added = node.addNode('d', 'd.new', 7000);
+    if (how === 'added while its leader crashes') {
+      added.catch(() => {});
+      sites.network.delayMs = () => 20;
+      await until(() => d.node.stats().commitIndex > 0);
+      await sites.stop(sites.members.a!);
+      delete sites.members.a;
+    } else {
+      await added;
+    }
+    if (how === 'replaced') {
+      await sites.stop(d);
+      const replaced = node.replaceNode('d');
+      await after(1_000);
+      await sites.start('new', 'd', { peers: [] });
+      await replaced;
+    }
+    await sites.expectUnharmed();
+  },
+);
+
+it('a member whose registry has not responded yet does not say that the registry lacks the others', async () => {
+  await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
+  const getNodes = () => after(30_000).then(() => []);
+  const discovery = { ...memoryDiscovery({ registry: new MemoryRegistry() }), getNodes };
+  const { node } = await sites.restart('b', { discovery }, 'new');
+  await after(4_000);
+  expect(node.why()).toContain('gets no answer');
+  expect(node.why()).not.toContain('does not list');
+});
+
+it('a learner that the moved voters do not list is named by the leader, and returns once they do', async () => {
+  await using sites = await Sites.form();
+  await sites.start('live', 'd', { peers: [] });
+  await sites.members.a!.node.addNode('d', 'd.live', 7000, { learner: true });
+  const moveWith = (peers) => Promise.all([...'abc'].map((id) => sites.restart(id, { peers }, 'new')));
+  await moveWith(peersAt('new'));
+  await after(15_000);
+  const leader = Object.values(sites.members).find(({ node }) => node.isLeader)!;
+  expect(leader.node.why()).toContain('member d is not listed in peers');
+  await moveWith([...peersAt('new'), at('live', 'd')]);
   await sites.expectUnharmed();
 });
 
