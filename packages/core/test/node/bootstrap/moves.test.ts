@@ -88,6 +88,7 @@ it.each(['added', 'added while its leader crashes', 'replaced'])(
     }
     if (how === 'replaced') {
       await sites.stop(d);
+      await after(3_000);
       const replaced = node.replaceNode('d');
       await after(1_000);
       await sites.start('new', 'd', { peers: [] });
