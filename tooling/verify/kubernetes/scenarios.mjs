@@ -83,7 +83,7 @@ export const scenarios = {
     await release.settles(pods.length);
   },
 
-  /** The manual's commands for scaling, an upgrade, a lost volume and larger volumes. */
+  /** The manual's commands for scaling, an upgrade and a lost volume. */
   async 'routine-commands'(release) {
     await follow(release, 'scale');
     await release.settles(3);
@@ -94,18 +94,6 @@ export const scenarios = {
     await release.settles(3);
     await release.replacing(() => follow(release, 'lost volume'), release.pods.slice(1, 2));
     await release.settles(3);
-
-    await bindExpandableVolumes(release);
-    await assert.rejects(release.helm('upgrade', 'persistence.size=100Gi'), /Forbidden|immutable/);
-    const { pods } = release;
-    await follow(release, 'larger volumes');
-    await release.settles(3);
-    assert.ok(
-      release.pods.every((pod) => pods.includes(pod)),
-      'a pod was replaced',
-    );
-    const size = '-o=jsonpath={.spec.volumeClaimTemplates[0].spec.resources.requests.storage}';
-    assert.equal(await release.kubectl('get', 'statefulset', release.name, size), '100Gi');
   },
 
   /** Back to a backup, by the runbook. */
@@ -155,6 +143,22 @@ export const scenarios = {
     await scale(release, 3);
     await release.kubectl('delete', 'pvc', `data-${release.name}-4`);
     await scale(release, 5);
+  },
+
+  /** The manual's commands set `replicas`, which rules out `kubectl scale` in any later scenario. */
+  async 'larger-volumes'(release) {
+    await scale(release, 3);
+    await bindExpandableVolumes(release);
+    await assert.rejects(release.helm('upgrade', 'persistence.size=100Gi'), /Forbidden|immutable/);
+    const { pods } = release;
+    await follow(release, 'larger volumes');
+    await release.settles(3);
+    assert.ok(
+      release.pods.every((pod) => pods.includes(pod)),
+      'a pod was replaced',
+    );
+    const size = '-o=jsonpath={.spec.volumeClaimTemplates[0].spec.resources.requests.storage}';
+    assert.equal(await release.kubectl('get', 'statefulset', release.name, size), '100Gi');
   },
 
   /** A release of the first chart keeps its data and the example application, until it is told to run the plain server. */

@@ -3,7 +3,7 @@
  * stands in for the kubelet. Needs root, for network namespaces. After the first start, it runs the given scenarios or all:
  *
  *   npm run verify -- kubernetes [first-start rolling-update new-addresses empty-pods lost-volume routine-commands
- *                                 restore recovery scaling from-example dual-stack]
+ *                                 restore recovery scaling larger-volumes from-example dual-stack]
  */
 import { join } from 'node:path';
 import { runIsolated } from '../../processes/isolated.mjs';
