@@ -137,6 +137,9 @@ const corrected = {
 };
 
 const neverPromised = {
+  '0.12.0': {
+    'That a message gains no fields.': ['the status describes the node'],
+  },
   '0.8.0': {
     'The exact moment of a renewal, which may come earlier to share a sync.': [
       'gives up at 95% of the TTL after the grant was sent',
@@ -189,7 +192,6 @@ const neverPromised = {
       'let a wake-up end no further lease',
       'a wake-up ends about a thousand leases',
     ],
-    'That a message gains no fields.': ['the status describes the node'],
   },
 };
 
