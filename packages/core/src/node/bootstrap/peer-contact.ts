@@ -136,14 +136,19 @@ export class PeerContact {
     return leader !== null && members.hasAnswered(leader) ? members.dialled(leader) : null;
   }
 
-  /**
-   * A member that has answered gets all messages, so the address can do no further harm. A new member needs the address
-   * while it replays configurations from before this node's move.
-   */
   #addressFor(id: string): Place | null {
     const { members, ownAddress } = this.#parts;
     const place = members.dialled(id);
-    return place === null || members.hasAnswered(id) || this.#listed.mayTell(id, place) ? ownAddress() : null;
+    return place === null || this.#listed.mayTell(id, place) || this.#isOwnLearner(id) ? ownAddress() : null;
+  }
+
+  /**
+   * A new member replays configurations from before its leader's move, and then needs the leader's address. An answer
+   * alone is not enough, because a member that does not know this node's id yet also answers a copy.
+   */
+  #isOwnLearner(id: string): boolean {
+    const { replica, members } = this.#parts;
+    return replica.leadership !== null && !replica.isVoter(id) && members.hasAnswered(id) && !this.#unaware.has(id);
   }
 
   #asked(from: PeerIdentity, { address, port, waitedMs, ignoredMs = 0 }: ProbeRequest): void {

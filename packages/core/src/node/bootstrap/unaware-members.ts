@@ -50,6 +50,10 @@ export class UnawareMembers {
     this.#reports.set(id, reports);
   }
 
+  has(id: string): boolean {
+    return this.#reports.has(id);
+  }
+
   /** Whether the member follows another leader. After it has lost that leader, this holds for as long again, up to a minute. */
   followsAnother(id: string): boolean {
     const led = this.#reports.get(id)?.led ?? null;

@@ -182,6 +182,26 @@ it(
   },
 );
 
+it('a member of a test system does not take the place of a member that the original adds under its id', async () => {
+  await using sites = await Sites.form();
+  const peers = peersAt('copy', 'abd');
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers })));
+  await sites.untilAllWrite(copies);
+  await after(12_000);
+  const d = await sites.start('copy', 'd', { peers });
+  await copies[0]!.node.addNode('d', 'd.copy', 7000);
+  await after(5_000);
+  await sites.stop(...copies, d);
+  await sites.start('copy', 'd', { peers, storage: d.storage });
+  await after(3_000);
+  await sites.members.a!.node.transferLeadership('c');
+  const added = sites.members.c!.node.addNode('d', 'd.live', 7000);
+  await expect(added).rejects.toMatchObject({ code: 'RAFT_CATCH_UP_TIMEOUT' });
+  await after(10_000);
+  await sites.start('live', 'd', { peers: peersAt('live', 'abcd') });
+  await sites.expectUnharmed();
+});
+
 it('a member that was down when a copy started does not turn to it while the original restarts', variant, async () => {
   await using sites = await Sites.form();
   await sites.stop(sites.members.b!);
