@@ -139,16 +139,18 @@ export class PeerContact {
   #addressFor(id: string): Place | null {
     const { members, ownAddress } = this.#parts;
     const place = members.dialled(id);
-    return place === null || this.#listed.mayTell(id, place) || this.#isOwnLearner(id) ? ownAddress() : null;
+    return place === null || this.#listed.mayTell(id, place) || this.#isNewLearner(id) ? ownAddress() : null;
   }
 
   /**
    * A new member replays configurations from before its leader's move, and then needs the leader's address. An answer
    * alone is not enough, because a member that does not know this node's id yet also answers a copy.
    */
-  #isOwnLearner(id: string): boolean {
+  #isNewLearner(id: string): boolean {
     const { replica, members } = this.#parts;
-    return replica.leadership !== null && !replica.isVoter(id) && members.hasAnswered(id) && !this.#unaware.has(id);
+    const match = replica.leadership?.progress.get(id)?.match ?? Number.POSITIVE_INFINITY;
+    const lacksConfiguration = match < replica.log.configurationIndex;
+    return lacksConfiguration && !replica.isVoter(id) && members.hasAnswered(id) && !this.#unaware.has(id);
   }
 
   #asked(from: PeerIdentity, { address, port, waitedMs, ignoredMs = 0 }: ProbeRequest): void {

@@ -202,6 +202,27 @@ it('a member of a test system does not take the place of a member that the origi
   await sites.expectUnharmed();
 });
 
+it('a learner does not turn back to a leader that keeps running after its data have moved', async () => {
+  await using sites = await Sites.form();
+  const d = await sites.start('other', 'd', { peers: [] });
+  await sites.members.a!.node.addNode('d', 'd.other', 7000, { learner: true });
+  await after(3_000);
+  sites.network.isCut = (from, to) => from.endsWith('live') !== to.endsWith('live');
+  const peers = [...peersAt('new'), at('other', 'd')];
+  await Promise.all([...'abc'].map((id) => sites.copy(id, { peers }, 'new')));
+  await sites.untilAllWrite([d], 90_000);
+  await after(20_000);
+  sites.network.isCut = () => false;
+  await after(12_000);
+  for (const id of 'abc') {
+    await sites.stop(sites.members[id]!);
+    await after(12_000);
+    await sites.restart(id);
+    await after(4_000);
+  }
+  await sites.expectUnharmed();
+});
+
 it('a member that was down when a copy started does not turn to it while the original restarts', variant, async () => {
   await using sites = await Sites.form();
   await sites.stop(sites.members.b!);
