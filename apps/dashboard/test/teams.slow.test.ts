@@ -111,7 +111,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('teams in Chromi
     expect(await mails.get('second')).toMatchObject({ runTimeoutMs: 60_000 });
     await job.progress(42);
     await job.ack({ result: 'sent' });
-    await shows('events', /completed"sent".*progress42/);
+    await shows('events', /completed.*\d\d:\d\d:\d\d"sent".*progress.*\d\d:\d\d:\d\d42/);
     await fill('Job id', 'second');
     await press('Find');
     expect(await page.getByLabel('Result').inputValue()).toBe('"sent"');
