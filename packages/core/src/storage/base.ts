@@ -82,7 +82,8 @@ export interface BaseOptions {
  *       else if (op.type === 'deleteRange') {
  *         for (const { key } of this.getRange(op, {})) this.records.delete(hex(key));
  *       } else {
- *         const [key, value] = [Uint8Array.from(op.key), Uint8Array.from(op.value)];
+ *         const key = Uint8Array.from(op.key);
+ *         const value = Uint8Array.from(op.value);
  *         this.records.set(hex(key), { key, value, sum: checksum(key, value) });
  *       }
  *     }
