@@ -11,7 +11,10 @@ const corrected = {
     ],
   },
   '0.10.0': {
-    'TRACE is a valid request, but failed with status 500.': ['a malformed request goes to the error handler'],
+    'TRACE is a valid request, but failed with status 500.': [
+      'a malformed request goes to the error handler',
+      'a request that is none goes to the handler of errors',
+    ],
   },
   '0.8.0': {
     'A leave gave up during a passing stall, and left a dead voter behind.': ['stops after 5 s without a quorum'],
