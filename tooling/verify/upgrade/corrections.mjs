@@ -52,6 +52,7 @@ const corrected = {
     'A waiting job counts less, and its claim and failure count when they happen.': [
       'never grow a full map',
       'long errors do not fill the room that is left',
+      'names those that were added if one fails',
       'the quota counts fixed sizes for the parts of a queue',
     ],
     'One stall does not make a job run alone.': [
@@ -68,6 +69,9 @@ const corrected = {
       'rejects a request for x with { timeout: 5 }',
       'refuses to start with what it would otherwise ignore',
       'stop rejects a wrong option, and stops nothing',
+      'a wrong argument is rejected before anything is sent',
+      'every method does, and what it belongs to goes on',
+      'gets none after 32 others',
     ],
     'An unknown field is still rejected, without a guess at what it meant.': [
       'says what belongs to rateLimit',
@@ -89,10 +93,7 @@ const corrected = {
       'passes it on with its data and locks',
       'hands it over within a second when it stops',
     ],
-    'A job pays for its failure in advance, so a quota holds fewer.': [
-      'names those that were added if one fails',
-      'above the quota, pushes are refused',
-    ],
+    'A job pays for its failure in advance, so a quota holds fewer.': ['above the quota, pushes are refused'],
     'Every outcome of a job is recorded, so keys stay for a while, and the counts include completed jobs.': [
       'has no trace of a job after its acknowledgement',
       'across a change of leader, and ends empty',
@@ -109,11 +110,8 @@ const corrected = {
     'Idle workers have a lease, so that dead ones are not counted.': ['and none while idle'],
     'A touch no longer rewrites the session.': ['writes once per touchAfterMs'],
     'A harmless argument gets a warning, and no error.': [
-      'a wrong argument is rejected before anything is sent',
       'rejects a setting that it would ignore',
       'every function rejects a wrong client',
-      'every method does, and what it belongs to goes on',
-      'gets none after 32 others',
     ],
     'The history drops values before changes, and a watch keeps its own events.': [
       'a burst that outruns the history ends a watch',
@@ -180,6 +178,7 @@ const neverPromised = {
     ],
   },
   '0.2.0': {
+    'The exact moment of a renewal, which may come earlier to share a sync.': ['renews four times per TTL'],
     'The wording of a message.': [
       'why() tells',
       'names what is invalid before it proposes anything',
