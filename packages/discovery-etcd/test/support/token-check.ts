@@ -14,6 +14,8 @@ export async function checkingTokensOfRenewals(etcdUrl: string) {
   const etcd = connect(etcdUrl).on('error', () => {});
   const proxy = { url: '', rejections: 0 };
   const server = createServer().on('stream', (stream, headers) => {
+    // A read that was in flight when its client stopped can arrive after the test has ended.
+    if (etcd.closed || etcd.destroyed) return void stream.on('error', () => {}).destroy();
     const upstream = etcd.request(headers).on('error', () => {});
     let trailers: OutgoingHttpHeaders = {};
     const respond = (fields: OutgoingHttpHeaders): void => {
