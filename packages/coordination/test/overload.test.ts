@@ -1,6 +1,6 @@
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
+import { after, block, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { maxUrgentBytes } from '../../core/src/node/writes/commands.ts';
 import { cron, elect, lock, queue } from '../src/index.ts';
 import { alone } from './support/calendar.ts';
@@ -33,6 +33,8 @@ async function setUp({ queuedMs = 0, retryAfterMs = 600 } = {}) {
     await cluster[Symbol.asyncDispose]();
   });
   const spike = () => {
+    // The jitter of retries is the clock's fraction of a millisecond. Without a fraction, their number is the same in each run.
+    block(Math.ceil(clock.now()) - clock.now());
     endsAt = clock.now() + spikeMs;
     return after(spikeMs + 10_000);
   };
