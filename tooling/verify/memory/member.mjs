@@ -4,6 +4,7 @@ import { Session } from 'node:inspector/promises';
 import { connect } from '@raft/client';
 import { joinCluster } from '@raft/node';
 import { serve } from '../../processes/serve.mjs';
+import { until } from '../../processes/until.mjs';
 import { kinds } from './kinds.mjs';
 
 const rejections = ['RAFT_QUOTA_EXCEEDED', 'quotaExceeded', 'tooLarge'];
@@ -13,6 +14,7 @@ const patiently = { timeoutMs: 300_000 };
 let kv;
 let url = '';
 let sentSnapshots = 0;
+let snapshotEndedAt = Number.NEGATIVE_INFINITY;
 
 /** The inspector reaches the member's thread, so the member needs no code for this check. */
 async function memberHeapBytes() {
@@ -66,7 +68,13 @@ const methods = {
       raft: { trailing_logs: 1, trailing_bytes: 1_000_000 },
       advanced: { loop_stall_timeout: 300_000, disk_stall_timeout: 300_000 },
     };
-    ({ kv } = await joinCluster({ id, peers, dir, adminPort, logger, config }));
+    const cluster = await joinCluster({ id, peers, dir, adminPort, logger, config });
+    kv = cluster.kv;
+    for (const type of /** @type {const} */ (['snapshot.started', 'snapshot.completed', 'snapshot.failed'])) {
+      cluster.on(type, () => {
+        snapshotEndedAt = type === 'snapshot.started' ? Number.POSITIVE_INFINITY : performance.now();
+      });
+    }
     url = `http://127.0.0.1:${adminPort}/consensus`;
   },
   isLeader: async () => Object(await (await fetch(`${url}/status`)).json()).stats.role === 'leader',
@@ -108,6 +116,8 @@ const methods = {
   /** The history has a share of the heap of its own, and is not counted. */
   async dropHistory() {
     await kv.compact(await kv.revision());
+    // A snapshot holds the history that it has captured until it is complete, and its predecessor has been removed.
+    await until('a second has passed without a snapshot', () => performance.now() > snapshotEndedAt + 1_000);
   },
   usage: () => kv.usage(patiently),
   heapBytes: memberHeapBytes,
