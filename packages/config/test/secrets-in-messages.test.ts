@@ -115,3 +115,20 @@ it('an unknown key of plain words is named, unless a comma may have split it fro
     expect(await shownBy(fileWith(`security: { cluster_secret: ${quoted}, horse: 1 }`))).toContain('security.horse');
   }
 });
+
+it.each(['security.cluster_se', 'security.cluster_s', 'admin_api.ap', 'storage.postgres.d'])(
+  'no problem has the value of %s, a secret whose misspelt key resembles another key',
+  async (path) => {
+    for (const value of ['Zk3xQp9v', 73915]) {
+      const shown = await shownBy(nested(path, value));
+      expect(shown).toContain('is not a known key');
+      expect(shown).not.toMatch(parts);
+    }
+  },
+);
+
+it('a secret between single quotes is read whole, whatever punctuation it has', async () => {
+  const file = fileWith(`{ node_id: a, security: { cluster_secret: 'Zk3x",horse: Qp9v'',battery: #rT4w' } }`);
+  const { config } = await loadConfig(file, { env: {} });
+  expect(config.security.cluster_secret?.reveal()).toBe(`Zk3x",horse: Qp9v',battery: #rT4w`);
+});

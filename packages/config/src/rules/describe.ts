@@ -52,7 +52,8 @@ export function unknownKey(place: Place, given: unknown, isBesideSecret: boolean
     (given === null || isBesideSecret) && nearest === null && 'quote a value that contains a comma',
   ];
   const sentence = ['is not a known key', ...hints.filter(Boolean)].join('; ').replace('?;', '?');
-  const isOpaque = nearest === null && (typeof given === 'string' || groupsWithSecrets.has(pathText(parent)));
+  // The key that was meant may be a secret of its group, even if another key is nearer.
+  const isOpaque = groupsWithSecrets.has(pathText(parent)) || (nearest === null && typeof given === 'string');
   const value = isOpaque || soundsSecret.test(name) ? null : shown(nearest?.split('.') ?? path, given);
   return { ...problem({ ...place, path }, mayBeSecret ? null : value, 'be a known key', sentence), nearest };
 }
