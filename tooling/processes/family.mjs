@@ -49,6 +49,14 @@ export async function gone(status) {
 }
 
 /**
+ * Waits until a child of this process has ended and is no longer a zombie.
+ * @param {ProcessStatus} status
+ */
+export async function reaped({ pid, born }) {
+  while (statusOf(pid)?.born === born) await sleep(10);
+}
+
+/**
  * Kills a process and its children, as in a power cut, and waits until all are gone. PostgreSQL cannot restart while
  * its old children hold its shared memory.
  * @param {number} pid

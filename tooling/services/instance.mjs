@@ -3,7 +3,7 @@ import { chmodSync, chownSync, closeSync, mkdirSync, openSync, readFileSync, rmS
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { familyOf, gone, isAlive, killFamily, signal, statusOf } from '../processes/family.mjs';
+import { familyOf, gone, isAlive, killFamily, reaped, signal, statusOf } from '../processes/family.mjs';
 import { Program } from '../processes/program.mjs';
 import { catalog } from './catalog.mjs';
 import { locate } from './install.mjs';
@@ -98,7 +98,11 @@ export class Service {
 
   /** SIGKILL, to its children too; resolves when none is left. Its data stay. */
   async kill() {
-    if (this.process !== undefined && isAlive(this.process)) await killFamily(this.process.pid);
+    const { process: main } = this;
+    if (main === undefined) return;
+    if (isAlive(main)) await killFamily(main.pid);
+    // PostgreSQL refuses to start while the process in its pid file exists, even as a zombie.
+    await reaped(main);
   }
 
   /** Starts it again on the same data and ports, after ending it when it runs. */

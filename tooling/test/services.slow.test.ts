@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
-import { isAlive } from '../processes/family.mjs';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { isAlive, statusOf } from '../processes/family.mjs';
 import { Program } from '../processes/program.mjs';
-import { whyNoService } from '../services/index.mjs';
+import { startService, whyNoService } from '../services/index.mjs';
 
 const missing = await whyNoService('dns');
 describe.skipIf(missing !== undefined)('a server for tests', { timeout: 120_000 }, () => {
@@ -21,5 +21,17 @@ describe.skipIf(missing !== undefined)('a server for tests', { timeout: 120_000 
     await parent.kill('SIGKILL');
     while (isAlive(server)) await sleep(20);
     rmSync(folder, { recursive: true });
+  });
+
+  test('leaves no zombie when it is killed', async () => {
+    const server = await startService('dns');
+    onTestFinished(() => server.stop());
+    const pid = server.process?.pid ?? 0;
+    server.signal('SIGKILL');
+    // Node reaps a child only when its event loop turns, so this wait must not yield.
+    while (server.isRunning);
+    expect(statusOf(pid)?.state).toBe('Z');
+    await server.kill();
+    expect(statusOf(pid)).toBeUndefined();
   });
 });
