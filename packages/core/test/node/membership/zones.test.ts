@@ -9,6 +9,21 @@ import { ZonedFleet } from '../support/zoned-fleet.js';
 const withoutCleanup = { maxVoters: 3, minQuorum: 2 };
 const zonesSeenBy = (node) => node.clusterInfo().nodes.map(({ zone }) => zone);
 
+/** Deploys an instance in each zone. Two seconds later, their wall clocks jump an hour ahead. */
+async function deployWithClockJump(fleet, zones) {
+  let jumpMs = 0;
+  const jumping = {
+    now: () => clock.now(),
+    wallNow: () => clock.wallNow() + jumpMs,
+    setTimer: (callback, ms) => clock.setTimer(callback, ms),
+    defer: (callback) => clock.defer(callback),
+  };
+  const ids = await Promise.all([...zones].map((zone) => fleet.deployIn(zone, { clock: jumping })));
+  await after(2_000);
+  jumpMs = 3_600_000;
+  return ids;
+}
+
 describe('the option zone', () => {
   it.each(['', null, 1, 'z'.repeat(129), 'a\n', 'a\u001b[2J', 'eu west', ['a'], Symbol('a')])('rejects %o', (zone) => {
     expect(() => new TestCluster(['a']).make('a', { zone })).toThrow(
@@ -116,6 +131,18 @@ describe('a vacant vote goes to the zone with the fewest', () => {
     expect(await fleet.canWrite()).toBe(true);
   });
 
+  it('nor if the wall clocks of such instances have jumped ahead', async () => {
+    await using fleet = await ZonedFleet.in('abc', ofSmallFleet);
+    const [old] = await fleet.grow('a');
+    await after(61_000);
+    const release = await deployWithClockJump(fleet, 'bc');
+    await after(20_000);
+    await fleet.stop('i2');
+    await fleet.stop('i3');
+    await after(15_000);
+    expect(fleet.configuration.voters.toSorted()).toEqual(['i1', old, release[0]]);
+  });
+
   it('so nine instances survive the loss of a zone right after a rolling deploy', async () => {
     await using fleet = await ZonedFleet.in('abc');
     await fleet.grow('abcabc');
@@ -211,16 +238,7 @@ describe('a vote moves', () => {
 describe('no vote moves', () => {
   it('to a release that crashes after 50 s, even if its wall clock jumps ahead', async () => {
     await using fleet = await ZonedFleet.in('aaa', ofSmallFleet);
-    let jumpMs = 0;
-    const jumping = {
-      now: () => clock.now(),
-      wallNow: () => clock.wallNow() + jumpMs,
-      setTimer: (callback, ms) => clock.setTimer(callback, ms),
-      defer: (callback) => clock.defer(callback),
-    };
-    const release = await Promise.all([...'bc'].map((zone) => fleet.deployIn(zone, { clock: jumping })));
-    await after(2_000);
-    jumpMs = 3_600_000;
+    const release = await deployWithClockJump(fleet, 'bc');
     await after(48_000);
     await Promise.all(release.map((id) => fleet.lose(id)));
     expect([fleet.moves, await fleet.canWrite()]).toEqual([[], true]);
