@@ -13,4 +13,6 @@ afterAll(() => {
   vi.useRealTimers();
   vi.unstubAllEnvs();
   removeFolders();
+  // OpenTelemetry's `disable()` leaves this registration, and with it the queues of later files would trace their jobs.
+  Reflect.deleteProperty(globalThis, Symbol.for('opentelemetry.js.api.1'));
 });
