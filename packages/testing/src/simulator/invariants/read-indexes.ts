@@ -82,6 +82,8 @@ export class ReadIndexChecker {
   }
 
   private begun(run: SimulatedProcess, term: number, round: number): void {
+    // A node holds messages for a peer that it has not identified yet, so a heartbeat can leave in a later term.
+    if (term < inspect(run.node)!.replica.term) return;
     if (this.rounds?.run !== run || this.rounds.term !== term) {
       const begun = new Map();
       const answered = new Map();
