@@ -29,9 +29,7 @@ describe.each(releasesWith('client-frames.json'))('the client protocol of releas
   const typesIn = (messages: Message[]): string[] => [...new Set(messages.map(([type]) => type))].sort();
 
   test('has a sample of every message type', () => {
-    // A client sends its commands in binary frames to a node that takes them.
-    const writes = messagesFrom('node')[0][1].takesBytes ? 'cancel commands' : 'apply cancel';
-    expect(typesIn(messagesFrom('client')).join(' ')).toBe(`${writes} credit index ping read session watch`);
+    expect(typesIn(messagesFrom('client')).join(' ')).toBe('cancel commands credit index ping read session watch');
     expect(typesIn(messagesFrom('node')).join(' ')).toBe('batch closing error index result status');
   });
 

@@ -29,13 +29,12 @@ function inboxOf(socket: Socket) {
 }
 
 describe.each(releasesWith('local-frames.json'))('a data directory of release %s', (release) => {
-  const { user, operator = [], successor } = readPinned(release, 'local-frames.json') as LocalFrames;
+  const { user, operator, successor } = readPinned(release, 'local-frames.json') as LocalFrames;
   const frames: LocalFrame[] = [...user, ...successor];
   const textsOf = (type: string): string[] =>
     frames.map(({ text }) => text).filter((text) => text.includes(`"${type}"`));
   const recorded = (type: string) => parseFrame(textsOf(type)[0]);
-  // From 0.3.0 on, commands travel in binary frames.
-  const write = textsOf('commands').length > 0 ? 'commands' : 'apply';
+  const write = 'commands';
   const send = (socket: Socket, value: unknown) => socket.write(framed(JSON.stringify(value)));
 
   async function directory(): Promise<string> {
@@ -72,7 +71,7 @@ describe.each(releasesWith('local-frames.json'))('a data directory of release %s
     expect((await first.next('closing'))[1].code).toBe(recorded('closing')[0][1].code);
   });
 
-  test.runIf(operator.length > 0)("answers the release's calls of the service API", async () => {
+  test("answers the release's calls of the service API", async () => {
     const dir = await directory();
     await using owner = await joinCluster({ dir });
     await owner.kv.set('newer', 'than the snapshot');
@@ -115,8 +114,8 @@ describe.each(releasesWith('local-frames.json'))('a data directory of release %s
     const written = sharer.kv.set('shared', 'größe ✓');
     const { socket, next } = await vi.waitUntil(() => writer, 20_000);
     const { profile, ...hello } = recorded('hello');
-    const own = profile && { pid: process.pid, profile: { ...profile, fingerprint: expect.any(String) } };
-    const code = hello.code && { code: { ...hello.code, applicationVersion: new KvStateMachine().version } };
+    const own = { pid: process.pid, profile: { ...profile, fingerprint: expect.any(String) } };
+    const code = { code: { ...hello.code, applicationVersion: new KvStateMachine().version } };
     expect(await next('hello')).toMatchObject({ ...hello, ...own, ...code });
     const [, id, , , ...command] = await next(write);
     expect(command).toEqual(recorded(write)[1].slice(4));
