@@ -530,16 +530,16 @@ importers:
         specifier: workspace:~
         version: link:../core
       '@raft/discovery-consul':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-consul
       '@raft/discovery-dns':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-dns
       '@raft/discovery-etcd':
         specifier: workspace:~
         version: link:../discovery-etcd
       '@raft/discovery-k8s':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-k8s
       '@raft/etcd-api':
         specifier: workspace:~
@@ -557,7 +557,7 @@ importers:
         specifier: workspace:~
         version: link:../observability
       '@raft/resilience':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../resilience
       '@raft/security':
         specifier: workspace:~
@@ -566,10 +566,10 @@ importers:
         specifier: workspace:~
         version: link:../storage-level
       '@raft/storage-lmdb':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../storage-lmdb
       '@raft/storage-postgres':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
@@ -839,10 +839,10 @@ importers:
   packages/etcd-api:
     dependencies:
       '@raft/security':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:^
         version: link:../security
       '@raft/wire':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:^
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1018,19 +1018,19 @@ importers:
         specifier: workspace:~
         version: link:../core
       '@raft/discovery-consul':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-consul
       '@raft/discovery-dns':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-dns
       '@raft/discovery-etcd':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-etcd
       '@raft/discovery-k8s':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../discovery-k8s
       '@raft/etcd-api':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:^
         version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:~
@@ -1039,19 +1039,19 @@ importers:
         specifier: workspace:~
         version: link:../observability
       '@raft/resilience':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../resilience
       '@raft/security':
         specifier: workspace:~
         version: link:../security
       '@raft/storage-level':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../storage-level
       '@raft/storage-lmdb':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../storage-lmdb
       '@raft/storage-postgres':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
@@ -1060,7 +1060,7 @@ importers:
         specifier: workspace:~
         version: link:../transport-grpc
       '@raft/transport-tcp':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../transport-tcp
       '@raft/wire':
         specifier: workspace:~
@@ -1284,7 +1284,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:>=0.7.0
+        specifier: workspace:^
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1312,7 +1312,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:>=0.7.0
+        specifier: workspace:^
         version: link:../wire
     devDependencies:
       '@raft/core':
@@ -1334,7 +1334,7 @@ importers:
   packages/wire:
     dependencies:
       '@raft/resilience':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:^
         version: link:../resilience
       protobufjs:
         specifier: ^8.8.1

@@ -12,27 +12,6 @@ import { pemsIn, securedMember } from './support/secured-member.js';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** The package that behaves like a release without revocation lists. */
-const old = vi.hoisted(() => ({ name: '' }));
-
-vi.mock('../src/node/packages.js', async (importOriginal) => {
-  const original = await importOriginal();
-  const factories = ['tlsFiles', 'tcpTransport', 'grpcTransport', 'adminServer', 'etcdServer'];
-  const withoutGuard = (made: object) => {
-    Reflect.deleteProperty(made, 'guardsConnections');
-    return 'guardConnection' in made
-      ? { current: made.current, onChange: () => () => {}, close: () => made.close() }
-      : made;
-  };
-  async function load(name: string) {
-    const module = await original.load(name);
-    if (name !== old.name) return module;
-    const factory = factories.find((one) => one in module);
-    return { ...module, [factory]: (...args) => withoutGuard(module[factory](...args)) };
-  }
-  return { ...original, load };
-});
-
 /** Starts a node with TLS on all three ports, and resolves with the URLs of the two for clients. */
 async function start({ security = {}, admin = {}, etcd = {}, type = 'tcp', others = [] }) {
   const tls = await certificateFiles('a');
@@ -186,20 +165,6 @@ it.each(['security', 'admin', 'etcd'])('an unusable list of %s stops the start',
   const crl_file = fileWith('not a list');
   await expect(start({ [port]: { crl_file } })).rejects.toThrow(`${crl_file} cannot be used as a revocation list`);
 });
-
-it.each(['security', 'transport-tcp', 'transport-grpc', 'admin-http', 'etcd-api'])(
-  'a @raft/%s that would ignore the list stops the start, and works without one',
-  async (name) => {
-    old.name = `@raft/${name}`;
-    onTestFinished(() => void Object.assign(old, { name: '' }));
-    const type = name === 'transport-grpc' ? 'grpc' : 'tcp';
-    await expect(start({ type, security: { crl_file: await listFile() } })).rejects.toMatchObject({
-      code: 'RAFT_INVALID_CONFIG',
-      message: expect.stringContaining(`the installed @raft/${name} is too old to enforce "crl_file"`),
-    });
-    expect(await Promise.all((await start({ type })).map(acceptsOperator))).toEqual([true, true]);
-  },
-);
 
 const pair = { cert_file: 'a.crt', key_file: 'a.key', crl_file: 'ca.crl' };
 

@@ -17,7 +17,7 @@ import { Project } from '../install/project.mjs';
 import { runQuickStart } from '../install/quick-start.mjs';
 import { linkDriver } from '../install/routes.mjs';
 import { commit, openSite, thisNode } from '../install/site.mjs';
-import { checkLowestVersions, runReleasedBackends } from '../upgrade/mixed-versions.mjs';
+import { checkLowestVersions } from '../upgrade/lowest-versions.mjs';
 import { checkUpdates, installProjects } from '../upgrade/registry-updates.mjs';
 
 /** @typedef {import('../install/site.mjs').OpenSite} Site */
@@ -34,9 +34,7 @@ export async function run({ args, log }) {
   const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };
   const owner = new Project(site, 'owner', thisNode);
   const registry = await startRegistry(owner, site);
-  return runReleasedBackends(site, released, log)
-    .then(() => check(owner, site, released, log))
-    .finally(() => registry.kill());
+  return check(owner, site, released, log).finally(() => registry.kill());
 }
 
 /** @param {Project} owner @param {Site} site @param {string} released @param {(line: string) => void} log */

@@ -54,8 +54,7 @@ export async function installProjects(site, label, sets) {
 }
 
 /**
- * After the next minor release: a plain update keeps the map, an update of all packages runs, and after an update of one the
- * program runs or says which package is too old.
+ * After the next minor release: a plain update keeps the map, and an update of all packages runs.
  * @param {Site} site
  * @param {Installed[]} projects
  * @param {(line: string) => void} log
@@ -76,16 +75,6 @@ export async function checkUpdates(site, projects, log) {
     );
     const after = await start(await updated(add(manager, names)));
     ok(after !== before, `the map is still ${before}`);
-    for (const name of names.includes('core') ? ['core'] : names) {
-      const copy = await updated(add(manager, [name]));
-      const outcome = await start(copy).then(
-        () => 'the program runs',
-        (error) => /@raft\/[\w-]+ [\w .]*is too old/.exec(String(error))?.[0] ?? Promise.reject(error),
-      );
-      log(`${manager} updates only ${name}: ${outcome}`);
-      await copy.run(add(manager, names));
-      deepStrictEqual(await start(copy), after);
-    }
     log(`${manager} updates a project with ${names.join(', ')} from the map ${before} to ${after}`);
   }
 }
