@@ -29,8 +29,6 @@ const maxReruns = 12;
 const namedForNewerNode = [
   // Its tests of proxies are skipped on Node 20, which cannot use one.
   'packages/node/test/outbound/secrets.slow.test.ts',
-  // It only runs the compiler.
-  'tooling/test/compat/names.slow.test.ts',
 ];
 /** Where the version makes no difference, the newer one needs about a quarter less time. @param {string} file */
 const runsOnNewerNode = (file) => namedForNewerNode.includes(file) || !dependsOnNodeVersion(file);

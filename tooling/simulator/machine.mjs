@@ -20,8 +20,11 @@ export class Machine {
   digest = this.map.digest.bind(this.map);
   /** Its entry is reported by `onClock`, which follows. */
   onVersionChange = this.map.onVersionChange.bind(this.map);
-  /** @type {import('@raft/core').MachineHooks} */
-  raftHooks = { onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)) };
+  /** @type {import('@raft/core/internal').MachineHooks} */
+  raftHooks = {
+    leastVersion: this.map.raftHooks.leastVersion ?? 1,
+    onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)),
+  };
 
   /** @param {import('./kv.mjs').Host} host @param {import('./kv.mjs').SimulatedProcess} run @param {import('./oracle.mjs').Oracle} oracle */
   constructor(host, run, oracle) {

@@ -59,12 +59,9 @@ it.each([
   [{ own: own(7) }, 'c has 3 more entries to apply'],
   [{ own: own(10, false) }, 'c has no contact with the leader'],
   [{ own: null, isAvailable: true }, 'c does not respond'],
-  [{ own: null, isAvailable: true, isOld: true, matchIndex: 10 }, undefined],
-  [{ own: null, isAvailable: true, isOld: true, matchIndex: 9 }, 'c has not caught up'],
-  [{ own: null, isAvailable: false, isOld: true, matchIndex: 10 }, 'c has not caught up'],
   [{ own: own(10), suffrage: 'learner', promote: true }, 'c is a learner, and does not vote yet'],
   [{ own: null, suffrage: 'learner' }, undefined],
 ])('at index 10, the member %j is the obstacle %s', (member, obstacle) => {
   const rows = [{ id: 'c', suffrage: 'voter', ...member }];
-  expect(obstacleOf({ hasQuorum: true, rows, withoutReports: member.isOld ? ['c'] : [] }, 10)).toBe(obstacle);
+  expect(obstacleOf({ hasQuorum: true, rows }, 10)).toBe(obstacle);
 });

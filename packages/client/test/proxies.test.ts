@@ -67,7 +67,16 @@ describe('attempts that get no response', () => {
   function routerTo(endpoints, attempts = []) {
     if (!vi.isFakeTimers()) vi.useFakeTimers();
     const dial = (url, _, { frame, failed }) => {
-      const status = { nodeId: 'a', clusterId: 'c', term: 1, leader: 'a', index: 0, members: 3, urls: endpoints };
+      const status = {
+        nodeId: 'a',
+        clusterId: 'c',
+        term: 1,
+        leader: 'a',
+        index: 0,
+        members: 3,
+        urls: endpoints,
+        maxCommandBytes: 1024,
+      };
       const attempt = { url, isOpen: true, failed, answer: () => frame(JSON.stringify([['status', status]])) };
       attempt.isExtra = attempts.some(({ isOpen }) => isOpen);
       attempts.push(attempt);

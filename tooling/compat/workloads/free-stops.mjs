@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { completeJobs, fill, makeRoom, stepsOf } from './queue-steps.mjs';
 
 /** @typedef {import('@raft/kv').KvClient} KvClient */
@@ -19,7 +18,6 @@ export const freeStops = {
   leastVersion: 7,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
-    while ((await kv.commands.version()) < 7) await sleep(10);
     if (round === 'log') await exceedResultBudget(kv);
     await evictResultsBeforeIds(kv, round);
     for (const [kind, ends] of Object.entries(endings)) await stopUntilDead(kv, `${round}-${kind}`, ends);

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { completeJobs, fill, makeRoom } from './queue-steps.mjs';
 
 /**
@@ -12,7 +11,6 @@ export const latestResults = {
   leastVersion: 8,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
-    while ((await kv.commands.version()) < 8) await sleep(10);
     await kv.setLimits({ quotaBytes: 1_000_000 });
     await completeJobs(kv, `${round}-results`, { count: 24, length: 500, isRetained: false });
     await completeJobs(kv, `${round}-ids`, { count: 600, length: 1, isRetained: true });

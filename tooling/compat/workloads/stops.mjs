@@ -14,7 +14,6 @@ export const stops = {
   leastVersion: 6,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
-    while ((await kv.commands.version()) < 6) await sleep(10);
     await evictResults(kv, round);
     await parkJobs(kv, `${round}-parked`);
     await retryInSlices(kv, `${round}-bulk`);

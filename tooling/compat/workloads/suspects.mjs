@@ -12,7 +12,6 @@ export const suspects = {
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
     const { queue, lock } = await load('coordination/index');
-    while ((await kv.commands.version()) < 5) await sleep(10);
     await kv.commands.raiseSequence(round === 'log' ? 2e9 : 1e9, {});
     await lock(kv, round, { ttlMs: longMs });
     await kv.transact(async (tx) => {

@@ -1,12 +1,9 @@
-import { KvClient, KvStateMachine } from '@raft/kv';
+import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { after, clock } from '../../../../tooling/vitest/virtual-clock.ts';
 import { elect, lock, readWriteLock, semaphore, tryLock, withLock } from '../../src/index.ts';
 import { outcomeOf, ttlsOf } from '../support/helpers.ts';
-
-const atVersion = (version) =>
-  KvCluster.start(['a'], () => ({ stateMachine: Object.assign(new KvStateMachine(), { version }) }));
 
 const released = (acquiring) => acquiring.then((held) => held.release());
 
@@ -42,20 +39,15 @@ it("a lock's signal is already aborted if it is first read after the release", a
   expect([held.isHeld(), held.signal.reason?.code]).toEqual([false, 'RAFT_LEASE_EXPIRED']);
 });
 
-it.each(
-  Object.keys(uses).flatMap((name) => [
-    [name, 5, 2],
-    [name, 4, 3],
-  ]),
-)(
-  'an uncontended %s at application version %i takes %i log entries, and leaves no key behind',
+it.each(Object.keys(uses))(
+  'an uncontended %s takes two log entries, and leaves no key behind',
   { tags: ['variant'] },
-  async (name, version, entries) => {
-    await using cluster = await atVersion(version);
+  async (name) => {
+    await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv().namespace('team/');
     const before = await kv.revision();
     for (let i = 0; i < 50; i++) await uses[name](kv);
-    expect(((await kv.revision()) - before) / 50).toBeCloseTo(entries, 0.8);
+    expect(((await kv.revision()) - before) / 50).toBeCloseTo(2, 0.8);
     expect([await cluster.kv().count(''), await ttlsOf(kv)]).toEqual([0, []]);
   },
 );

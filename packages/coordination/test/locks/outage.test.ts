@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import { KvClient, KvStateMachine } from '@raft/kv';
+import { KvClient } from '@raft/kv';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { times } from '../../../../tooling/vitest/lists.ts';
@@ -76,11 +76,9 @@ const recipes = Object.entries({
   write: (kv, name, options) => readWriteLock(kv, name).write(options),
 });
 
-describe.each([4, 5])('at application version %i', { tags: ['variant'] }, (version) => {
-  const options = () => ({ stateMachine: Object.assign(new KvStateMachine(), { version }) });
-
+describe('during an outage', { tags: ['variant'] }, () => {
   it('after a long loss of quorum, locks that were held or awaited exist, and those that were released, aborted or timed out are gone', async () => {
-    await using cluster = await KvCluster.start(['a', 'b'], options);
+    await using cluster = await KvCluster.start(['a', 'b']);
     const [follower] = cluster.followers;
     const kv = cluster.kv(cluster.leader).namespace('team/');
     const impatient = new AbortController();
@@ -104,7 +102,7 @@ describe.each([4, 5])('at application version %i', { tags: ['variant'] }, (versi
   });
 
   it.each(recipes)('the holder of a %s measures its TTL from when it sent the request', async (_, acquire) => {
-    await using cluster = await KvCluster.start(['a'], options);
+    await using cluster = await KvCluster.start(['a']);
     const kv = intercepted(cluster, (apply, { type }) =>
       type === 'keepAlive' ? new Promise(() => {}) : apply().finally(() => after(2_000)),
     );
