@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import getReleasePlan from '@changesets/get-release-plan';
 import { KvStateMachine } from '@raft/kv';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { FeatureLevel } from '../../packages/core/src/log/feature-level.ts';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
 import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
@@ -202,6 +202,10 @@ describe('a release', () => {
 
   test('says in a changelog which new versions a package needs, unless its range is open', () => {
     const names = ['@raft/core', '@raft/kv', '@raft/storage-postgres'];
+    const { peerDependencies } = packages.get('@raft/storage-postgres').manifest;
+    const range = peerDependencies['@raft/core'];
+    peerDependencies['@raft/core'] = 'workspace:>=0.2.0';
+    onTestFinished(() => void Object.assign(peerDependencies, { '@raft/core': range }));
     expect(newRequirements(names.map((name) => ({ name, type: 'minor', newVersion: '0.9.0' })))).toMatchObject([
       { releases: [{ name: '@raft/kv' }], summary: 'Needs `@raft/core` 0.9.0.' },
     ]);
