@@ -7,10 +7,10 @@ const notFound = new Error('ENOTFOUND');
 /** Names with a resolver whose look-ups the test ends. */
 function setUp() {
   const lookUps = [];
-  const resolve = (lookUp) =>
+  const resolve = () =>
     new Promise((found, fail) => {
       const find = (...addresses) => found(addresses.map((address) => ({ address, family: 4 })));
-      lookUps.push({ ...lookUp, find, fail });
+      lookUps.push({ find, fail });
     });
   const names = new Names({ clock, retryMs: 100, resolve });
   onTestFinished(() => names.close());
@@ -73,24 +73,7 @@ it('after a slow look-up, a dial does not wait for the next one', async () => {
   expect(names.problemOf('b')).toBe('the name b is still being resolved');
 });
 
-it.each([
-  ['prompt', 1, (lookUp) => lookUp.find('10.0.0.2'), true],
-  ['unanswered', 10_000, (lookUp) => lookUp.fail(Object.assign(new Error(), { code: 'EAI_AGAIN' })), true],
-  ['slow', 5_000, (lookUp) => lookUp.find('10.0.0.2'), false],
-  ['delayed by a busy processor', 500, (lookUp) => lookUp.find('10.0.0.2'), true],
-  // The system ends with this error if only the name with a search domain gets no response.
-  ['slow and negative', 10_000, (lookUp) => lookUp.fail(notFound), true],
-])('whether the name servers are checked after a first look-up that was %s', async (_, tookMs, end, isGuarded) => {
-  const { lookUps, dial } = setUp();
-  dial();
-  await after(tookMs);
-  end(lookUps[0]);
-  await after(1);
-  dial();
-  expect(lookUps).toMatchObject([{ isGuarded: false }, { isGuarded }]);
-});
-
-it('a slow look-up confirms its address for a second, and only for so long saves the check of the name servers', async () => {
+it('a slow look-up confirms its address for a second', async () => {
   const { lookUps, dial } = setUp();
   const first = dial();
   await after(2_000);
@@ -103,7 +86,6 @@ it('a slow look-up confirms its address for a second, and only for so long saves
   const soon = dial();
   await after(1);
   expect([first, late, soon].map((one) => one.isInDoubt())).toEqual([false, true, false]);
-  expect(lookUps.map(({ isGuarded }) => isGuarded)).toEqual([false, true, false]);
 });
 
 it('a first look-up outlasts its dial, and serves a later one', async () => {
@@ -168,7 +150,7 @@ it('a failing name is not looked up again once no dial waits', async () => {
   expect(lookUps).toHaveLength(1);
 });
 
-it('a silent name does not delay another, and closing cancels its look-up', async () => {
+it('a silent name does not delay another, and its result is ignored after closing', async () => {
   const { names, lookUps, dial } = setUp();
   const silent = dial('b');
   const other = dial('c');
@@ -176,7 +158,9 @@ it('a silent name does not delay another, and closing cancels its look-up', asyn
   await after(1);
   expect([silent.result, other.result]).toEqual([undefined, '10.0.0.3']);
   names.close();
-  expect(lookUps[0].signal.aborted).toBe(true);
+  lookUps[0].find('10.0.0.2');
+  await after(1);
+  expect(silent.result).toBeUndefined();
 });
 
 it('forgets the names that were dialled longest ago', async () => {

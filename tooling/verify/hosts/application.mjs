@@ -81,11 +81,7 @@ const methods = {
   writeLarge: async (bytes) => void (await cluster().kv.set('large', 'x'.repeat(bytes))),
   /** @param {string} name */
   lookUp: (name) => lookup(name),
-  /** Ends the process as an application does. Node's exit waits for any look-up that is under way in its thread pool. */
-  async exit() {
-    await cluster().stop();
-    process.exit(0);
-  },
+  stop: () => cluster().stop(),
 };
 serve(methods);
 

@@ -5,7 +5,7 @@ import type { Resolve } from './resolve.js';
 /** How long a dial waits for a look-up, if the name has addresses from an earlier one. */
 const patienceMs = 250;
 
-/** How long a successful look-up counts as current. One that takes longer than this is not repeated with a check. */
+/** How long a successful look-up counts as current. */
 const recentMs = 1_000;
 
 export interface NameParts {
@@ -33,7 +33,7 @@ export class Name {
   /** How long the latest look-up took. Undefined before the first has ended. */
   #tookMs: number | undefined;
   #foundAt = Number.NEGATIVE_INFINITY;
-  #pending: { readonly since: number; readonly cancel: AbortController } | undefined;
+  #pending: { readonly since: number } | undefined;
   /** Dials without a result so far. */
   readonly #waiting = new Set<Asker>();
   /** Dials that use the last addresses, which no look-up has confirmed since. */
@@ -88,7 +88,7 @@ export class Name {
 
   close(): void {
     this.#timer?.cancel();
-    this.#pending?.cancel.abort();
+    this.#pending = undefined;
   }
 
   get #pendingMs(): number {
@@ -99,28 +99,19 @@ export class Name {
     return (this.#tookMs ?? 0) >= patienceMs;
   }
 
-  /**
-   * The check of the name servers doubles the time of a look-up. So it is left out for the first one, which a dial has
-   * to wait for, and right after one that succeeded slowly.
-   */
-  get #isGuarded(): boolean {
-    return this.#tookMs !== undefined && !(this.#tookMs >= recentMs && this.isConfirmed);
-  }
-
   #lookUp(): void {
-    const cancel = new AbortController();
+    const lookUp = { since: this.#parts.clock.now() };
     this.#timer?.cancel();
-    this.#pending = { since: this.#parts.clock.now(), cancel };
+    this.#pending = lookUp;
     const end = (result: readonly LookupAddress[] | Error): void => {
-      if (cancel.signal.aborted) return;
+      if (this.#pending !== lookUp) return;
       this.#tookMs = this.#pendingMs;
       this.#pending = undefined;
       this.#timer?.cancel();
       if (Array.isArray(result)) this.#found(result);
       else this.#failed(result as Error);
     };
-    const lookUp = { host: this.#host, options: this.#options, isGuarded: this.#isGuarded, signal: cancel.signal };
-    this.#parts.resolve({ known: this.addresses, ...lookUp }).then(end, end);
+    this.#parts.resolve(this.#host, this.#options).then(end, end);
   }
 
   #found(addresses: readonly LookupAddress[]): void {

@@ -76,7 +76,7 @@ export class Names {
     return this.#names.get(host)?.addresses;
   }
 
-  /** Cancels the look-ups. */
+  /** Stops the timers, and ignores the look-ups under way. */
   close(): void {
     for (const name of this.#names.values()) name.close();
     this.#names.clear();

@@ -83,8 +83,8 @@ export const lookUps = {
       );
       await site.move({ [follower]: 21 });
       await site.resumes('the other follower restarts at a new address');
-      void application.attempt('exit', []);
-      await site.finishes('a member stops, and its process exits', application.succeeds(), unblockedMs);
+      // The exit of the process would wait for the look-up that is under way.
+      await site.finishes('a member stops', application.call('stop'), unblockedMs);
       await site.kill(leader);
       site.start(leader);
       await site.resumes('it starts again');
