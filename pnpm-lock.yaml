@@ -12,6 +12,9 @@ importers:
 
   .:
     dependencies:
+      '@exodus/bytes':
+        specifier: ^1.16.0
+        version: 1.16.0
       '@grpc/grpc-js':
         specifier: 1.14.7
         version: 1.14.7
@@ -100,9 +103,6 @@ importers:
       knip:
         specifier: ^6.44.2
         version: 6.44.2
-      leven:
-        specifier: ^4.1.0
-        version: 4.1.0
       pino-pretty:
         specifier: ^13.0.0
         version: 13.2.0
@@ -502,6 +502,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@exodus/bytes':
+        specifier: ^1.16.0
+        version: 1.16.0
       '@grpc/proto-loader':
         specifier: '*'
         version: 0.8.1
@@ -643,6 +646,9 @@ importers:
 
   packages/config:
     dependencies:
+      '@exodus/bytes':
+        specifier: ^1.16.0
+        version: 1.16.0
       '@raft/core':
         specifier: workspace:~
         version: link:../core
@@ -725,9 +731,6 @@ importers:
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2
-      leven:
-        specifier: ^4.1.0
-        version: 4.1.0
       pino-pretty:
         specifier: ^13.0.0
         version: 13.2.0
@@ -1124,6 +1127,9 @@ importers:
 
   packages/security:
     dependencies:
+      '@exodus/bytes':
+        specifier: ^1.16.0
+        version: 1.16.0
       node-forge:
         specifier: ^1.4.0
         version: 1.4.5
@@ -1841,6 +1847,15 @@ packages:
 
   '@emnapi/wasi-threads@2.2.0':
     resolution: {integrity: sha512-JP7OYH38Q7+pyTAe14raZHLQIK7BDKbdwji+Xi3pcd/6QkJYQH3SX4wu6EplGrGJWRepoNzedfm0G3B9Z4e9Rw==}
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@fastify/accept-negotiator@2.1.3':
     resolution: {integrity: sha512-2TWaq8g+pFyA9qttbRVuYTV+sMmjqvGJo3aFjxatkq4eWE7RhoACHyymaa2ij+sceSAbxrp6+nNLb1obcTj+Qg==}
@@ -4922,10 +4937,6 @@ packages:
     resolution: {integrity: sha512-qsda+H8jTaUaN/x5vzW2rzc+8Rw4TAQ/4KjB46IwK5VH+IlVeeeje/EoZRpiXvIqjFgK84QffqPztGI3VBLG1A==}
     engines: {node: '>=6'}
 
-  leven@4.1.0:
-    resolution: {integrity: sha512-KZ9W9nWDT7rF7Dazg8xyLHGLrmpgq2nVNFUckhqdW3szVP6YhCpp/RAnpmVExA9JvrMynjwSLVrEj3AepHR6ew==}
-    engines: {node: ^12.20.0 || ^14.13.1 || >=16.0.0}
-
   light-my-request@6.6.0:
     resolution: {integrity: sha512-CHYbu8RtboSIoVsHZ6Ye4cj4Aw/yg2oAFimlF7mNvfDV192LR7nDiKtSIfCuLT7KokPSTn/9kfVLm5OGN0A28A==}
 
@@ -6998,6 +7009,8 @@ snapshots:
     dependencies:
       tslib: 2.9.1
     optional: true
+
+  '@exodus/bytes@1.16.0': {}
 
   '@fastify/accept-negotiator@2.1.3': {}
 
@@ -10234,8 +10247,6 @@ snapshots:
       module-error: 1.0.2
 
   leven@3.1.0: {}
-
-  leven@4.1.0: {}
 
   light-my-request@6.6.0:
     dependencies:

@@ -1,3 +1,5 @@
+export { sizeText as bytes } from '@raft/core/internal';
+
 export const unknown = '–';
 
 export function duration(ms: number | null | undefined): string {
@@ -7,11 +9,6 @@ export function duration(ms: number | null | undefined): string {
   if (ms < 120_000) return `${(ms / 1_000).toFixed(ms < 10_000 ? 1 : 0)} s`;
   if (ms < 7_200_000) return `${Math.round(ms / 60_000)} min`;
   return ms < 172_800_000 ? `${Math.round(ms / 3_600_000)} h` : `${Math.round(ms / 86_400_000)} days`;
-}
-
-export function bytes(count: number): string {
-  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, count)) / 10));
-  return `${(count / 1024 ** power).toFixed(power === 0 ? 0 : 1)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
 }
 
 export const number = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 1 });

@@ -114,7 +114,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
     await sizes.getByRole('link', { name: 'queue mails' }).waitFor();
     expect(await firstRow('sizes').locator('th, td').allTextContents()).toEqual([
       uploads,
-      expect.stringMatching(/^[67]\.\d MiB$/),
+      expect.stringMatching(/^[67](\.\d)? MiB$/),
       expect.stringMatching(/^[789]\d %$/),
       String(await kv.count(uploads)),
     ]);

@@ -1,10 +1,10 @@
 import { parseSize } from '@raft/config';
+import { parseDuration } from '@raft/core/internal';
 import { InvalidArgumentError } from 'commander';
 
-/** A duration such as `500ms`, `10s`, `1m` or `2h`, in milliseconds. */
+/** A duration such as `500ms`, `10s`, `1m` or `2h`, in milliseconds. A bare number is seconds. */
 export function milliseconds(text: string): number {
-  const [, number, unit = 's'] = /^([\d.]+)(ms|s|m|h)?$/.exec(text) ?? [];
-  const value = Number(number) * { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }[unit as 'ms' | 's' | 'm' | 'h'];
+  const value = parseDuration(text, 's');
   if (value > 0) return value;
   throw new InvalidArgumentError('It must be a duration such as 500ms, 10s or 1m.');
 }

@@ -8,6 +8,7 @@ import { isStandardInput } from './input.js';
 import type { Io } from './io.js';
 import { withProgress } from './output/progress.js';
 import type { Terminal } from './output/terminal.js';
+import { textOf } from './text.js';
 
 export const backupKeyOption = (): Option =>
   new Option('--backup-key <file>', 'a file with the key that encrypts or decrypts the backup; RAFT_BACKUP_KEY');
@@ -16,12 +17,12 @@ export const backupKeyOption = (): Option =>
 export async function backupKeysOf(command: Command, env: Io['env']): Promise<EncryptionKey[]> {
   const { backupKey: file = env.RAFT_BACKUP_KEY || undefined } = command.optsWithGlobals<{ backupKey?: string }>();
   if (file === undefined) return [];
-  const text = await readFile(file, 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
+  const bytes = await readFile(file).catch(({ code }: NodeJS.ErrnoException) => {
     // The name is not printed, because it may be the key itself.
     const next = 'name a file that holds the key, which `openssl rand -base64 32` generates';
     throw invalidArgument(`the file of --backup-key or RAFT_BACKUP_KEY cannot be read (${code}): ${next}`);
   });
-  return text.trim().split(/\s+/).map(parseEncryptionKey);
+  return textOf(bytes, 'the file of --backup-key or RAFT_BACKUP_KEY').trim().split(/\s+/).map(parseEncryptionKey);
 }
 
 /** The plain stream of a backup file, which may be encrypted. */

@@ -5,6 +5,7 @@ import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import type { TlsPaths } from './connection/tls.js';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';
+import { textOf } from './text.js';
 
 /** The saved endpoints and credentials of a cluster. */
 export interface Context extends TlsPaths {
@@ -31,13 +32,13 @@ export function readContexts(env: Io['env']): Contexts {
   if (file === null) return none;
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = textOf(readFileSync(file), file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return none;
     throw error;
   }
   try {
-    return { ...none, ...(JSON.parse(text.trimStart()) as Partial<Contexts>) };
+    return { ...none, ...(JSON.parse(text) as Partial<Contexts>) };
   } catch {
     // The parser's error is left out, because it quotes the file, which holds tokens.
     throw invalidArgument(`${file} cannot be read as JSON; correct it, or move it aside`);

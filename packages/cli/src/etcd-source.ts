@@ -5,6 +5,7 @@ import { invalidArgument, reduceError } from '@raft/core/internal';
 import { etcdClient } from '@raft/discovery-etcd/internal';
 import type { Etcd3, IKeyValue, IOptions } from 'etcd3';
 import type { Io } from './io.js';
+import { textOf } from './text.js';
 
 export interface SourceFlags {
   readonly fromEtcd: string;
@@ -101,11 +102,13 @@ async function credentialsOf({
   if (etcdCacert === undefined || (etcdCert === undefined) !== (etcdKey === undefined)) {
     throw invalidArgument('give --etcd-cacert alone, or with both --etcd-cert and --etcd-key');
   }
-  const read = (file: string): Promise<Buffer> =>
-    readFile(file).catch((error: Error) => {
+  const read = async (file: string): Promise<Buffer> => {
+    const bytes = await readFile(file).catch((error: Error) => {
       if (file.includes('PRIVATE KEY')) throw invalidArgument('give the path of a file, and not the key itself');
       throw invalidArgument(`cannot read ${file}: ${error.message}`);
     });
+    return Buffer.from(textOf(bytes, file));
+  };
   const own = etcdCert && etcdKey && { certChain: await read(etcdCert), privateKey: await read(etcdKey) };
   return { rootCertificate: await read(etcdCacert), ...own };
 }

@@ -19,25 +19,29 @@ export async function* chunksOf(file: string, io: Terminal): AsyncGenerator<Uint
   }
 }
 
-/** Without their line feeds. `checkLength` gets the number and the bytes of an unfinished line, and throws to end the input. */
+/** Without their line ends. `checkLength` gets the number and the bytes of an unfinished line, and throws to end the input. */
 export async function* linesOf(
-  chunks: AsyncIterable<Uint8Array>,
+  texts: AsyncIterable<string>,
   checkLength: (line: number, bytes: number) => Promise<void>,
-): AsyncGenerator<Buffer, void> {
-  let begun: Uint8Array[] = [];
+): AsyncGenerator<string, void> {
+  let begun = '';
   let begunBytes = 0;
   let line = 1;
-  for await (const chunk of chunks) {
-    let start = 0;
-    for (let end = chunk.indexOf(10); end >= 0; end = chunk.indexOf(10, start)) {
-      yield Buffer.concat([...begun, chunk.subarray(start, end)]);
-      [begun, begunBytes, start] = [[], 0, end + 1];
+  let isAfterReturn = false;
+  for await (const text of texts) {
+    if (text === '') continue;
+    // A CRLF may be split between two texts.
+    const ended = (isAfterReturn ? text.replace(/^\n/, '') : text).split(/\r\n?|\n/);
+    isAfterReturn = text.endsWith('\r');
+    const rest = ended.pop() ?? '';
+    for (const end of ended) {
+      yield begun + end;
+      [begun, begunBytes] = ['', 0];
       line++;
     }
-    begun.push(chunk.subarray(start));
-    begunBytes += chunk.length - start;
+    begun += rest;
+    begunBytes += Buffer.byteLength(rest);
     await checkLength(line, begunBytes);
   }
-  const last = Buffer.concat(begun);
-  if (last.length > 0) yield last;
+  if (begun !== '') yield begun;
 }

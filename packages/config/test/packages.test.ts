@@ -19,7 +19,7 @@ async function project(): Promise<string> {
   for (const part of ['package.json', 'dist']) {
     await cp(join(packageDirectory, part), join(modules, '@raft/config', part), { recursive: true });
   }
-  for (const name of ['@raft/core', 'leven', 'yaml', 'zod']) {
+  for (const name of ['@raft/core', 'yaml', 'zod']) {
     await symlink(await realpath(join(packageDirectory, 'node_modules', name)), join(modules, name), 'junction');
   }
   return directory;

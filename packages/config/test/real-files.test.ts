@@ -30,7 +30,10 @@ describe('a file is read like the clean one', () => {
 
   it.each([
     ['in UTF-16', Buffer.from(`\ufeff${clean}`, 'utf16le')],
-    ['with Latin-1 in a comment only', Buffer.from(`# Köln\n${clean}`, 'latin1')],
+    ['in big-endian UTF-16', Buffer.from(`\ufeff${clean}`, 'utf16le').swap16()],
+    ['with a byte order mark and CRLF', `\ufeff${clean.replaceAll('\n', '\r\n')}`],
+    ['with CR as its line end', `# a\n${clean}`.replaceAll('\n', '\r')],
+    ['with no-break spaces inside of text', `${clean}# a\u00a0: b\napp: { a: Oui\u00a0!, b: "\u00a0" }\n`],
     ['as JSON with a comment', `{\n // c\n ${json}}`],
     ['as JSON with block comments and a trailing comma', `/* a: "b\n*/\t{${json}, /* it's */ "url": "a://b",\n}`],
     ['with empty sections', `${clean}  raft:\n  security:\n  observability:\n    logging:\n`],
@@ -78,10 +81,16 @@ describe('a file is rejected, with its line and the cause,', () => {
     [
       'for Latin-1',
       Buffer.from(`${clean}  cluster_id: Köln\n  storage: {path: données}\n`, 'latin1'),
-      '5: the file is not UTF-8',
+      ' the file is not UTF-8, but must be saved as UTF-8',
     ],
+    ['for UTF-16 without its mark', Buffer.from(clean, 'utf16le'), 'UTF-16 without a byte order mark'],
+    ['for UTF-16 that is cut off', Buffer.from(`\ufeff${clean}`, 'utf16le').subarray(0, -1), 'saved as UTF-8'],
+    ['for no-break spaces as indentation', `${head}\u00a0\u00a0security: {}\n`, '3: the file has a no-break space'],
+    ['for a no-break space after a colon', `${head}  cluster_id:\u00a0a\n`, '3: the file has a no-break space'],
+    ['for a zero-width space after a value', `${head}  cluster_id: a\u200b\n`, '(U+200B)'],
+    ['for the mark of an appended file', `${head}\ufeffsecurity: {}\n`, '(U+FEFF)'],
     ['for a Markdown fence', `\`\`\`yaml\n${clean}\`\`\`\n`, '1: the file begins with a Markdown fence'],
-    ['for binary data', Buffer.from([1, 2, 3, 0, 5]), ' the file is not text'],
+    ['for binary data', Buffer.from([1, 2, 3, 0, 5]), ' the file is binary'],
     [
       'for an unset variable in braces',
       `${head}  peers:\n    - { id: n1, address: \${H}, port: 1 }\n`,

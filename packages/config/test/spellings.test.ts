@@ -110,7 +110,7 @@ const flow = (tree: Tree, key: (name: string) => string, gap: string): string =>
 
 const layouts = one<(tree: Tree) => string>(
   (tree) => block(tree, ' '),
-  (tree) => `---\n${block(tree, '\u00a0')}...\n`,
+  (tree) => `---\n${block(tree, '  ')}...\n`,
   (tree) => flow(tree, String, ' '),
   (tree) => flow(tree, JSON.stringify, ' // a comment\n\t'),
 );
@@ -122,7 +122,6 @@ const encodings = one<(text: string) => Uint8Array>(
   (content) => Buffer.from(`\ufeff${content}`),
   (content) => Buffer.from(`\ufeff${content}`, 'utf16le'),
   (content) => Buffer.from(`\ufeff${content}`, 'utf16le').swap16(),
-  (content) => Buffer.from(content, 'utf16le'),
 );
 
 const places = fc.infiniteStream(one('bare', 'single', 'double', 'variable', 'override'));

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
+import { formatDuration, parseDuration } from '@raft/core/internal';
 import { describe, expect, it } from 'vitest';
-import { formatDuration, parseDuration } from '../src/values/duration.js';
 import { Secret, withoutCredentials } from '../src/values/secret.js';
 import { formatSize, parseSize } from '../src/values/size.js';
 

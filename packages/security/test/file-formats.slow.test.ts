@@ -33,7 +33,6 @@ describe('credentials are the same from', () => {
     ['indented lines', (text) => text.replace(/^/gm, '    ')],
     ['one line', (text) => text.replaceAll('\n', ' ')],
     ['escaped line ends', (text) => text.replaceAll('\n', '\\n')],
-    ['base64, as in a Kubernetes secret', (text) => Buffer.from(text).toString('base64')],
   ])('files with %s', (_, save) => {
     const [certFile, keyFile, caFile] = ['ec.crt', 'ec.key', 'root.crt'].map((file) =>
       pki.write(`saved-${file}`, save(pki.text(file))),
@@ -46,6 +45,11 @@ describe('credentials are the same from', () => {
     expect(pki.text('both.pem')).toContain('Bag Attributes');
     expect(load({ ...ec, certFile: both, keyFile: both })).toEqual(load(ec));
     expect(await readCertificateFile(both)).toBe(pki.text('ec.crt'));
+  });
+
+  it('PEM below a comment in Latin-1', () => {
+    const caFile = pki.write('latin.crt', Buffer.from(`# Köln\n${pki.text('root.crt')}`, 'latin1'));
+    expect(load({ ...ec, caFile })).toEqual(load(ec));
   });
 
   it('certificates in DER', () => {
@@ -141,4 +145,11 @@ it.each([
   const authority = { cert: String(pki.run(`x509 -in corp.crt${trust}`)), key: pki.text('rsa.key') };
   pki.write('issued.crt', (await issueCertificate({ authority, nodeId: 'node-1' })).cert);
   expect(String(pki.run('verify -CAfile corp.crt issued.crt'))).toContain('OK');
+});
+
+it.each([
+  ['decode the base64 of a Kubernetes Secret', () => btoa(pki.text('ec.crt'))],
+  ['Save PEM as UTF-8', () => Buffer.from(pki.text('ec.crt'), 'utf16le')],
+])('a certificate in another encoding is rejected with "%s"', (advice, content) => {
+  expect(() => load({ ...ec, certFile: pki.write('encoded.crt', content()) })).toThrow(advice);
 });

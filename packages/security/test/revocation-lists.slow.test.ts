@@ -40,7 +40,6 @@ describe('reading', () => {
     ['PEM with a byte order mark, CRLF and indentation', () => `\ufeff${own.replaceAll('\n', '\r\n  ')}`],
     ['PEM with escaped line ends', () => own.replaceAll('\n', '\\n')],
     ['PEM in UTF-16', () => Buffer.from(`\ufeff${own}`, 'utf16le')],
-    ['PEM in base64 again', () => btoa(own)],
     ['PEM below its description', () => pki.run(`crl -text -in ${pki.write('described', own)}`)],
     ['PEM beside a certificate', () => `# My lists\n${pki.text('root.crt')}${own}`],
   ])('%s', (_, file) => {

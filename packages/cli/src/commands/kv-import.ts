@@ -11,6 +11,7 @@ import { Invocation } from '../invocation.js';
 import { keys, type MapUse, withMap } from '../map.js';
 import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
+import { textsOf } from '../text.js';
 import { readExport } from '../values/export-file.js';
 import { quotedKey, warnOfLongKeys } from '../values/imported-sizes.js';
 import { jsonSlack, readableBytes, SizeLimit } from '../values/size-limit.js';
@@ -143,11 +144,14 @@ export function addImportCommand(kv: Command, { io, act }: Shell): void {
         }
         if (file !== undefined) {
           const limit = new SizeLimit(Invocation.of(command, io));
-          const lines = linesOf(chunksOf(file, io), async (line, bytes) => {
-            // The prefix may leave this line out, and then its size does not matter.
-            if (prefix !== '' && bytes <= readableBytes()) return;
-            await limit.check(`line ${line} of ${nameOfInput(file)}`, bytes, 2 * jsonSlack);
-          });
+          const lines = linesOf(
+            textsOf(chunksOf(file, io), `nothing was sent: ${nameOfInput(file)}`),
+            async (line, bytes) => {
+              // The prefix may leave this line out, and then its size does not matter.
+              if (prefix !== '' && bytes <= readableBytes()) return;
+              await limit.check(`line ${line} of ${nameOfInput(file)}`, bytes, 2 * jsonSlack);
+            },
+          );
           const { pairs: all, sequence } = await readExport(lines, nameOfInput(file));
           const pairs = all.filter(({ key }) => key.startsWith(prefix));
           return withMap(command, io, (use) => importPairs(use, { pairs, sequence }, nameOfInput(file)));

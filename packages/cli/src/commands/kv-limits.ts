@@ -1,9 +1,10 @@
 import { RaftError } from '@raft/core';
+import { sizeText } from '@raft/core/internal';
 import { KvClient, type KvLimitChanges, type KvLimits, type KvNode, type KvUsage } from '@raft/kv';
 import { type Command, Option } from 'commander';
 import { bytes, wholeMilliseconds, wholeNumber } from '../arguments.js';
 import { keys, type MapUse, withMap } from '../map.js';
-import { quotaText, sizeText } from '../output/sizes.js';
+import { quotaText } from '../output/sizes.js';
 import type { Shell } from '../shell.js';
 
 const kinds = {

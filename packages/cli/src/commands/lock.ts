@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Held as Lock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument, parseDuration } from '@raft/core/internal';
 import { recipePrefix } from '@raft/kv/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';
@@ -29,7 +29,7 @@ function ttlOf(text: string): number {
   throw new InvalidArgumentError('It must be at least 100ms, and should be longer than an election.');
 }
 
-const waitOf = (text: string): number => (/^0+(\.0+)?(ms|s|m|h)?$/.test(text) ? 0 : wholeMilliseconds(text));
+const waitOf = (text: string): number => (parseDuration(text, 's') === 0 ? 0 : wholeMilliseconds(text));
 
 /** A clause that names the holder, or nothing if that cannot be read soon: the wait may have ended for lack of a leader. */
 async function holderClause({ kv, call }: MapUse, name: string): Promise<string> {

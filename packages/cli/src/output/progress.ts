@@ -1,3 +1,4 @@
+import { sizeText } from '@raft/core/internal';
 import type { Io } from '../io.js';
 
 const everyMs = 100;
@@ -25,7 +26,7 @@ export async function* withProgress(
 }
 
 function lineOf(bytes: number, total: number | undefined): string {
-  const size = `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
+  const size = sizeText(bytes);
   if (total === undefined || total === 0) return size;
   return `${barOf(bytes / total)}  ${size}`;
 }

@@ -3,7 +3,6 @@
  * keys. A file without those two, as another program may write it, can be imported too.
  */
 
-import { isUtf8 } from 'node:buffer';
 import type { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { isJsonText, type WireEntry, type WireValue } from '@raft/kv/etcd';
@@ -32,7 +31,7 @@ export function pairLine({ key, value, encoding }: WireEntry): string {
 }
 
 /** Checks the whole file, so that an import of a damaged one writes nothing. */
-export async function readExport(lines: AsyncIterable<Buffer>, name: string): Promise<Export> {
+export async function readExport(lines: AsyncIterable<string>, name: string): Promise<Export> {
   let sequence: number | undefined;
   const pairs: Pair[] = [];
   let number = 0;
@@ -75,10 +74,8 @@ function checkLastLine(
 }
 
 /** Undefined for a blank line. */
-async function fieldsOf(line: Buffer, name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
-  if (!isUtf8(line)) throw invalidArgument(`nothing was sent: ${name} is not UTF-8`);
-  const text = line.toString().replace(/^\ufeff/, '');
-  return text.trim() === '' ? undefined : Object(await jsonOf(text, name));
+async function fieldsOf(line: string, name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
+  return line.trim() === '' ? undefined : Object(await jsonOf(line, name));
 }
 
 async function jsonOf(text: string, name: string): Promise<unknown> {

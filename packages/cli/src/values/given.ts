@@ -9,6 +9,7 @@ import { chunksOf, isStandardInput, nameOfInput } from '../input.js';
 import type { Invocation } from '../invocation.js';
 import { jsonArgument } from '../json-argument.js';
 import type { Terminal } from '../output/terminal.js';
+import { textOf } from '../text.js';
 import { SizeLimit } from './size-limit.js';
 import { ofBytes, ofJson } from './stored.js';
 
@@ -78,16 +79,17 @@ async function ofArgument(text: string, flags: ValueFlags, io: Terminal): Promis
 /** Without a flag, the type is the first that `raft kv get --raw` gives back exactly: JSON, a string, or bytes. */
 async function ofContent(content: Buffer, name: string, flags: ValueFlags): Promise<WireValue> {
   if (flags.bytes) return ofBytes(content);
+  if (flags.json) {
+    const json = textOf(content, `nothing was sent: ${name}`);
+    await jsonArgument('value', json, { isFromFile: name !== 'the value' });
+    if (isJsonText(json)) return ofJson(json);
+    throw refused(`${name} is not JSON of at most 100 levels. Use --string for text`);
+  }
   if (!isUtf8(content)) {
-    if (flags.string || flags.json) throw refused(`${name} is not UTF-8. Use --bytes`);
+    if (flags.string) throw refused(`${name} is not UTF-8. Use --bytes`);
     return ofBytes(content);
   }
   const text = content.toString();
-  if (flags.json) {
-    await jsonArgument('value', text, { isFromFile: name !== 'the value' });
-    if (isJsonText(text)) return ofJson(text);
-    throw refused(`${name} is not JSON of at most 100 levels. Use --string for text`);
-  }
   if (flags.string || !isJsonText(text)) return { value: text };
   // JSON whose numbers or keys a program would lose is text.
   const value = await jsonArgument('value', text).catch(() => text);

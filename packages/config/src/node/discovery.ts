@@ -1,7 +1,8 @@
-import { readFile } from 'node:fs/promises';
 import { type Discovery, type Logger, RaftError, type Random } from '@raft/core';
 import { listeningPort } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import { TextError } from '../syntax/limits.js';
+import { readText } from '../syntax/read-text.js';
 import { printablePath } from '../values/secret.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
@@ -71,10 +72,15 @@ async function certificatesOf({ discovery }: ResolvedConfig): Promise<{ ca?: str
   for (const name of ['ca', 'cert', 'key'] as const) {
     const file = discovery[`${name}_file`];
     if (file === undefined) continue;
-    texts[name] = await readFile(file, 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
-      const message = `discovery.${name}_file is ${printablePath(file)}, which cannot be read (${code}): correct the path`;
+    try {
+      const text = await readText(file);
+      if (text === null) throw new TextError('does not exist', 'name a PEM file');
+      texts[name] = text;
+    } catch (error) {
+      if (!(error instanceof TextError)) throw error;
+      const message = `discovery.${name}_file is ${printablePath(file)}, which ${error.message}`;
       throw new RaftError('RAFT_INVALID_CONFIG', message);
-    });
+    }
   }
   return texts;
 }

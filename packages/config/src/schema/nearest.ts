@@ -1,4 +1,4 @@
-import { closestMatch } from 'leven';
+import { closestMatch } from '@raft/core/internal';
 import { catalog, groupPaths } from './catalog.js';
 
 const known = [...groupPaths, ...catalog.flatMap(({ keys }) => keys.map(({ path }) => path))];
@@ -26,7 +26,7 @@ export const nearestSibling = (path: string): string | null =>
 function closest(name: string, paths: readonly string[], lettersPerMistake: number): string | null {
   if (name.length > 64) return null;
   const maxDistance = Math.max(1, Math.floor(name.length / lettersPerMistake));
-  const match = lettersPerMistake === 0 ? name : closestMatch(name, paths.map(nameOf), { maxDistance });
+  const match = lettersPerMistake === 0 ? name : closestMatch(name, paths.map(nameOf), maxDistance);
   return paths.find((path) => nameOf(path) === match) ?? null;
 }
 

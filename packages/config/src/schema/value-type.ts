@@ -1,5 +1,5 @@
+import { durationPattern, formatDuration, parseDuration } from '@raft/core/internal';
 import * as z from 'zod';
-import { durationPattern, formatDuration, parseDuration } from '../values/duration.js';
 import { mask, Secret } from '../values/secret.js';
 import { formatSize, parseSize, sizePattern } from '../values/size.js';
 import { readFlag, readNumber } from '../values/text.js';

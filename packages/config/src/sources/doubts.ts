@@ -1,5 +1,5 @@
+import { parseDuration } from '@raft/core/internal';
 import type { KeyInfo } from '../schema/key.js';
-import { parseDuration } from '../values/duration.js';
 import { isSecretsVariable, withoutCredentials } from '../values/secret.js';
 import { isQuoted } from '../values/text.js';
 import type { Environment } from './expand.js';

@@ -1,4 +1,4 @@
-import { closestMatch } from 'leven';
+import { closestMatch } from '@raft/core/internal';
 import { isTree, keyOf } from '../path.js';
 import { catalogKey, keyPaths } from '../schema/catalog.js';
 import type { Environment } from './expand.js';
@@ -68,7 +68,7 @@ const keysByLetters = new Map([
 function meantBy(name: string): string | undefined {
   const wanted = letters(name);
   const maxDistance = wanted.length < 4 ? 0 : wanted.length < 10 ? 1 : 2;
-  return keysByLetters.get(closestMatch(wanted, [...keysByLetters.keys()], { maxDistance }) ?? '');
+  return keysByLetters.get(closestMatch(wanted, keysByLetters.keys(), maxDistance) ?? '');
 }
 
 function pathOf(name: string): string[] | undefined {

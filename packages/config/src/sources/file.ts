@@ -23,8 +23,8 @@ export interface Source {
 /** Reads a file; null if it does not exist. `sections` are the top-level names that belong to the application. */
 export async function fileSource(file: string, sections: readonly string[], report: Report): Promise<Source | null> {
   try {
-    const read = await readText(file);
-    return read === null ? null : sourceOf(parseDocuments(read.text, read.isLossy), file, sections, report);
+    const text = await readText(file);
+    return text === null ? null : sourceOf(parseDocuments(text), file, sections, report);
   } catch (error) {
     if (!(error instanceof TextError)) throw error;
     const source = printableFile(file);

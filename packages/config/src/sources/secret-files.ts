@@ -24,10 +24,9 @@ export function keysIn(text: string): string[] {
 
 /** The trimmed content of a secret's file. Rejects with a `TextError`. */
 export async function readSecret(file: string): Promise<string> {
-  const content = await readText(file);
+  const content = await readText(file, 'be saved as UTF-8; write a binary key as base64');
   if (content === null) throw new TextError('does not exist', 'name a file that holds the secret');
-  if (content.isLossy) throw new TextError('is not UTF-8', 'name a text file; write a binary key as base64');
-  const text = content.text.trim();
+  const text = content.trim();
   if (text === '') throw new TextError('is empty', 'name a file that holds the secret');
   return text;
 }

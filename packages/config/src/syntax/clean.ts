@@ -2,27 +2,10 @@
 
 /** A quoted string, or the rest of the line if it is not closed. Matched so that its content is skipped. */
 const quoted = String.raw`"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?`;
-const spaces = new RegExp(String.raw`${quoted}|([ \u00a0\u2000-\u200a\u202f\u3000]+)`, 'g');
 const comments = new RegExp(String.raw`${quoted}|(?<![:A-Za-z/.])(//.*|/\*[^]*?(?:\*/|$))`, 'g');
 
-/** Removes what editors and web pages add to YAML or JSON. */
-export function cleaned(text: string): string {
-  // Concatenated files have a byte order mark at the start of a later line.
-  const lines = text.replace(/\r\n?/g, '\n').replace(/^[\ufeff\u200b]+/gm, '');
-  return withoutJsonComments(withPlainSpaces(lines.endsWith('\x1a') ? lines.slice(0, -1) : lines));
-}
-
-/** YAML takes a no-break space for part of a key or value. Next to punctuation it was meant as a space. */
-function withPlainSpaces(text: string): string {
-  return text.replace(spaces, (match: string, run: string | undefined, at: number) => {
-    if (run === undefined) return match;
-    const isSyntax = '\n:,-[{'.includes(text[at - 1] ?? '\n') || '\n:#]}'.includes(text[at + run.length] ?? '\n');
-    return isSyntax ? ' '.repeat(run.length) : run;
-  });
-}
-
 /** YAML covers JSON and trailing commas, but not comments. In YAML itself, `//` and `/*` are ordinary text. */
-function withoutJsonComments(text: string): string {
+export function withoutJsonComments(text: string): string {
   if (!/^\s*[{/]/.test(text)) return text;
   const bare = text.replace(comments, (match: string, comment: string | undefined) =>
     comment === undefined ? match : comment.replace(/[^\n]/g, ' '),

@@ -1,7 +1,7 @@
 import { lateLoad } from '@raft/core/internal';
 import type { CST, Document, ErrorCode, LineCounter } from 'yaml';
 import { loadYaml } from '../on-demand.cjs';
-import { cleaned, withHiddenVariables } from './clean.js';
+import { withHiddenVariables, withoutJsonComments } from './clean.js';
 import { limitError, limits, TextError } from './limits.js';
 import { type ParsedDocument, TreeBuilder } from './tree-builder.js';
 
@@ -22,10 +22,11 @@ const generalAdvice = 'check the indentation and the brackets, and quote a value
 
 /**
  * Parses YAML, or JSON with comments, into its documents. Throws a `TextError` for the first syntax error: later ones
- * usually follow from it. With `isLossy`, U+FFFD outside a comment is an error.
+ * usually follow from it.
  */
-export function parseDocuments(source: string, isLossy = false): ParsedDocument[] {
-  const text = cleaned(source);
+export function parseDocuments(source: string): ParsedDocument[] {
+  // YAML allows a lone CR as a line end, but the parser does not.
+  const text = withoutJsonComments(source.replace(/\r\n?/g, '\n'));
   if (/^\s*```/.test(text)) {
     throw new TextError('begins with a Markdown fence', 'be YAML or JSON: remove the ``` lines', 1);
   }
@@ -36,7 +37,7 @@ export function parseDocuments(source: string, isLossy = false): ParsedDocument[
     const must = `be YAML or JSON: ${advice[error.code] ?? generalAdvice}`;
     throw new TextError('has a syntax error', must, lineAt(error.pos[0]));
   }
-  const builder = new TreeBuilder(lineAt, isLossy);
+  const builder = new TreeBuilder(lineAt);
   return documents.map((document) => builder.build(document));
 }
 
@@ -68,14 +69,32 @@ function compose(text: string) {
 /** More tokens than any key needs with its value, anchor, tag and punctuation. */
 const tokensPerKey = 12;
 
+const invisible = String.raw`[\x1a\u00a0\u2000-\u200b\u202f\u3000\ufeff]`;
+/** YAML takes such a character for a part of the key or value, so a section that is indented with it would be ignored. */
+const invisibleAtEdge = new RegExp(String.raw`(?:^|[\s:,-])(${invisible})|(${invisible})(?:$|[\s#])`);
+
+function checkVisible(unquoted: string, line: number): void {
+  const found = invisibleAtEdge.exec(unquoted);
+  if (found === null) return;
+  const code = (found[1] ?? found[2] ?? '').charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
+  throw new TextError(
+    `has a no-break space or an invisible character (U+${code})`,
+    'have plain spaces there: type the line again, or quote a value that needs the character',
+    line + unquoted.slice(0, found.index + found[0].length - 1).split('\n').length - 1,
+  );
+}
+
 /** Stops far beyond a limit, before the parser runs out of stack or memory. `TreeBuilder` checks the exact limits. */
 function* tokensOf(text: string, lines: LineCounter): Generator<CST.Token> {
   const { CST, Lexer, Parser } = yamlLibrary();
   const parser = new Parser(lines.addNewLine);
   let tokens = 0;
+  let previous = '';
   for (const lexeme of new Lexer().lex(text)) {
-    yield* parser.next(lexeme);
     const type = CST.tokenType(lexeme);
+    if (previous === CST.SCALAR) checkVisible(lexeme, lines.lineStarts.length);
+    previous = lexeme;
+    yield* parser.next(lexeme);
     if (type !== 'space' && type !== 'newline' && type !== 'comment') tokens++;
     if (tokens > tokensPerKey * limits.keys) throw limitError('keys', lines.lineStarts.length);
     if (parser.stack.length > 2 * limits.depth) throw limitError('depth', lines.lineStarts.length);

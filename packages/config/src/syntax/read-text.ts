@@ -1,15 +1,11 @@
-import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 import { limitError, limits, TextError } from './limits.js';
 
-export interface FileText {
-  readonly text: string;
-  /** Some bytes were not UTF-8, and became U+FFFD. */
-  readonly isLossy: boolean;
-}
-
-/** Reads a UTF-8 or UTF-16 file, and never more than the limit. Rejects with a `TextError`; null if it does not exist. */
-export async function readText(file: string): Promise<FileText | null> {
+/**
+ * Reads a file in UTF-8, or in the encoding of its byte order mark, and never more than the limit. Rejects with a
+ * `TextError`; null if the file does not exist.
+ */
+export async function readText(file: string, mustBeText = 'be saved as UTF-8'): Promise<string | null> {
   const chunks: Buffer[] = [];
   try {
     // `end` is inclusive, so a larger file yields one byte too many. The size of a pipe is not known in advance.
@@ -22,17 +18,16 @@ export async function readText(file: string): Promise<FileText | null> {
   }
   const bytes = Buffer.concat(chunks);
   if (bytes.length > limits.bytes) throw limitError('bytes', null);
-  return decoded(bytes);
-}
-
-function decoded(bytes: Buffer): FileText {
-  const [first, second] = bytes;
-  // Without a byte order mark, the zero byte of the first ASCII character shows UTF-16 (YAML 1.2, §5.2).
-  const isBigEndian = (first === 0xfe && second === 0xff) || first === 0;
-  const isUtf16 = isBigEndian || (first === 0xff && second === 0xfe) || second === 0;
-  const notText = new TextError('is not text', 'be saved as UTF-8');
-  if (isUtf16 && bytes.length % 2 === 1) throw notText;
-  const text = isUtf16 ? (isBigEndian ? bytes.swap16() : bytes).toString('utf16le') : bytes.toString();
-  if (text.includes('\0')) throw notText;
-  return { text, isLossy: !isUtf16 && !isUtf8(bytes) };
+  // Loaded here, so that a node that is configured in code does without it.
+  const { getBOMEncoding } = await import('@exodus/bytes/encoding-lite.js');
+  let text: string;
+  try {
+    text = new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw new TextError('is not UTF-8', mustBeText);
+  }
+  if (text.includes('\0')) {
+    throw new TextError('is binary, or UTF-16 without a byte order mark', mustBeText);
+  }
+  return text;
 }

@@ -38,11 +38,9 @@ export class TreeBuilder {
   #keys = 0;
   #characters = 0;
   readonly #lineAt: (offset: number) => number;
-  readonly #isLossy: boolean;
 
-  constructor(lineAt: (offset: number) => number, isLossy: boolean) {
+  constructor(lineAt: (offset: number) => number) {
     this.#lineAt = lineAt;
-    this.#isLossy = isLossy;
   }
 
   build(document: Document.Parsed): ParsedDocument {
@@ -83,9 +81,6 @@ export class TreeBuilder {
     const { value, source = '' } = node;
     this.#characters += source.length;
     this.#check('bytes', this.#characters, node);
-    if (this.#isLossy && source.includes('\ufffd')) {
-      throw new TextError('is not UTF-8', 'be saved as UTF-8', this.#line(node));
-    }
     if (typeof value === 'string') return withRestoredVariables(value);
     return value === null || String(value) === source ? value : source;
   }

@@ -1,4 +1,4 @@
-import { anyCase } from './text.js';
+import { anyCase } from '@raft/core/internal';
 
 const units: readonly (readonly [string, number])[] = [
   ['TiB', 2 ** 40],

@@ -26,7 +26,3 @@ const number = /^(?:[-+]?(?:\d+(?:_\d+)*(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?|0x[\da-f
 /** The number that `text` spells, or else `text`. */
 export const readNumber = (text: string): number | string =>
   number.test(text) ? Number(text.replaceAll('_', '')) : text;
-
-/** The source of a pattern for any of `words` in any letter case. Patterns in a JSON Schema have no flags. */
-export const anyCase = (words: string): string =>
-  words.replace(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`);

@@ -1,4 +1,4 @@
-import { anyCase } from './text.js';
+import { anyCase } from './any-case.js';
 
 /** Each unit with its milliseconds and its other names, the largest first. */
 const units: readonly (readonly [unit: string, ms: number, names: string])[] = [
@@ -16,9 +16,9 @@ const parts = units.map(([, , names]) => String.raw`(?:(\d+(?:\.\d+)?|\.\d+)\s?(
 /** Numbers with units, the larger unit first: `150ms`, `1.5 s`, `1h 30m`, `5 minutes`. Not `1M`, which may be a month. */
 export const durationPattern = new RegExp(String.raw`^(?=[\d.])(?![\d.\s]+M$)${parts.join('')}$`);
 
-/** The milliseconds of text that `durationPattern` matches; otherwise NaN. */
-export function parseDuration(text: string): number {
-  const amounts = durationPattern.exec(text);
+/** The milliseconds of text that `durationPattern` matches, or of a bare number in `bareUnit`; otherwise NaN. */
+export function parseDuration(text: string, bareUnit: '' | 'ms' | 's' = ''): number {
+  const amounts = durationPattern.exec(/^[\d.]+$/.test(text) ? text + bareUnit : text);
   if (amounts === null) return Number.NaN;
   const total = units.reduce((sum, [, ms], index) => sum + Number(amounts[index + 1] ?? 0) * ms, 0);
   return Math.round(total * 1_000) / 1_000;

@@ -1,12 +1,8 @@
 import { X509Certificate } from 'node:crypto';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 
-/** Decodes a file as editors and `kubectl get secret` leave it: UTF-8 or UTF-16, or either encoded in base64 again. */
-export function pemTextOf(bytes: Buffer): string {
-  const text = bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
-  // "-----BEGIN" in base64.
-  return text.trimStart().startsWith('LS0tLS1CRUdJ') ? Buffer.from(text.trim(), 'base64').toString() : text;
-}
+/** Other bytes do not fail: the file may be DER, and the text between PEM blocks may have any encoding. */
+export const pemTextOf = (bytes: Buffer): string => new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes);
 
 /**
  * The blocks whose label matches, in order and in canonical form. Text between blocks, indentation and the kind of line

@@ -61,7 +61,8 @@ function otherContent(text: string, bytes: Buffer, path: string): string {
   const label = /-----BEGIN ([A-Z0-9 ]+)-----/.exec(text)?.[1];
   if (text.trim() === '') return ': it is empty';
   if (label === 'PKCS7' || (label === undefined && bytes[0] === derSequence)) return `. ${convert(path)}`;
-  if (label === undefined) return '; it must be PEM or DER';
+  if (label === undefined)
+    return '; it must be PEM or DER. Save PEM as UTF-8, and decode the base64 of a Kubernetes Secret first';
   if (!text.includes(`-----END ${label}-----`)) return `: its ${label} block has no END line. Copy it again`;
   return `, but a block of type ${label}. Check the path`;
 }

@@ -1,3 +1,4 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { pemTextOf } from '../certificates/pem.js';
 import { type Der, elementAt, Tag } from './der.js';
 import { RevocationList } from './list.js';
@@ -6,8 +7,6 @@ import { RevocationList } from './list.js';
 const maxFileBytes = 8 * 1024 * 1024;
 const maxLists = 100;
 
-/** UTF-16, or PEM that was encoded in base64 again. */
-const reencoded = /^(?:\xff\xfe|\xfe\xff|\s*LS0tLS1CRUdJ)/;
 const marker = /-----(BEGIN|END) ([A-Z0-9 ]+)-----/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these tell DER from text.
 const binary = /[\0-\x08]/;
@@ -41,7 +40,7 @@ function* elementsInBase64(text: string): Generator<Der> {
 
 /** What stands before, between or after PEM blocks. Only plain text is skipped, so that no list is dropped. */
 function elementsOutsidePem(part: string): Iterable<Der> {
-  const text = part.replace(/^\s*(?:\ufeff|\xef\xbb\xbf)/, '');
+  const text = part.replace(/^\s*\xef\xbb\xbf/, '');
   if (binary.test(text)) return elementsIn(Buffer.from(text, 'latin1'));
   if (bareBase64.test(text)) return elementsInBase64(text);
   if (/-----(?:BEGIN|END)/.test(text)) throw new Error('it is cut off');
@@ -50,8 +49,8 @@ function elementsOutsidePem(part: string): Iterable<Der> {
 
 /** `pemBlocks` skips an incomplete block, and is too slow for megabytes. */
 function* elementsOfFile(bytes: Buffer): Generator<Der> {
-  const raw = bytes.toString('latin1');
-  const text = reencoded.test(raw) ? pemTextOf(bytes) : raw;
+  // Latin-1 keeps the bytes of DER, which may stand beside PEM.
+  const text = getBOMEncoding(bytes) === null ? bytes.toString('latin1') : pemTextOf(bytes);
   let at = 0;
   let openLabel: string | undefined;
   for (const { 0: whole, 1: side, 2: label, index } of text.matchAll(marker)) {

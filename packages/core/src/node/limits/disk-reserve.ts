@@ -2,6 +2,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { DiskSpace } from '../../contracts/storage.js';
 import { having, isMethod } from '../../util/optional-methods.js';
 import { RecentErrors } from '../../util/recent-errors.js';
+import { sizeText } from '../../util/size-text.js';
 import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';
 
@@ -146,8 +147,7 @@ export class DiskReserve {
   }
 
   private get described(): string {
-    const mebibytes = (bytes: number): string => `${(bytes / MiB).toFixed(1)} MiB`;
-    return `its disk has ${mebibytes(this.space?.freeBytes ?? 0)} free, and the reserve is ${mebibytes(this.reserve)}`;
+    return `its disk has ${sizeText(this.space?.freeBytes ?? 0)} free, and the reserve is ${sizeText(this.reserve)}`;
   }
 
   private measure(): void {

@@ -1,5 +1,6 @@
 import type { DiskSpace } from '../../contracts/storage.js';
 import { having } from '../../util/optional-methods.js';
+import { sizeText } from '../../util/size-text.js';
 import { reserveOf } from '../limits/disk-reserve.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
@@ -94,7 +95,7 @@ export class SnapshotRoom {
 }
 
 function noRoom(bytes?: number): Error {
-  const size = bytes === undefined ? '' : ` (${Math.ceil(bytes / 1024 ** 2)} MiB at the last snapshot)`;
+  const size = bytes === undefined ? '' : ` (${sizeText(bytes)} at the last snapshot)`;
   const what = `the disk has no room for another copy of the state${size} beside its reserve`;
   return new Error(`${what}: free disk space, or shrink the state and request a snapshot`);
 }

@@ -36,7 +36,7 @@ describe('below the free-space reserve', () => {
     await after(1_500);
     await expect(node.apply({ add: 1 })).rejects.toMatchObject(noRoom);
     await expect(node.session().apply({ add: 1 })).rejects.toMatchObject(noRoom);
-    expect(node.why()).toMatch(/rejects writes, because its disk has 24.0 MiB free, and the reserve is 128.0 MiB/);
+    expect(node.why()).toMatch(/rejects writes, because its disk has 24 MiB free, and the reserve is 128 MiB/);
     expect((await node.read('total')).value).toBe(1);
     await node.addNode(...placeOf('d'), { learner: true });
     await node.snapshot();

@@ -1,5 +1,6 @@
 import type { HealthProbe } from '../../../api/health.js';
 import { isMethod } from '../../../util/optional-methods.js';
+import { sizeText } from '../../../util/size-text.js';
 import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
 import type { Snapshots } from '../../snapshots/snapshots.js';
@@ -9,7 +10,6 @@ export interface DiskSpaceCheckParts extends NodeContext {
 }
 
 const MiB = 1024 ** 2;
-const GiB = 1024 ** 3;
 const nextStep = 'free disk space, or lower snapshotMinBytes and trailingBytes';
 
 /**
@@ -22,8 +22,7 @@ export function diskSpaceCheck({ storage, options, snapshots }: DiskSpaceCheckPa
     if (!isMethod(storage.diskSpace)) return null;
     const { freeBytes, totalBytes } = await storage.diskSpace();
     const share = totalBytes === 0 ? 0 : freeBytes / totalBytes;
-    const free = freeBytes < GiB ? `${(freeBytes / MiB).toFixed(1)} MiB` : `${(freeBytes / GiB).toFixed(1)} GiB`;
-    const message = `${free} are free, ${Math.floor(share * 100)} % of the disk`;
+    const message = `${sizeText(freeBytes)} are free, ${Math.floor(share * 100)} % of the disk`;
     if (
       share < 0.02 ||
       freeBytes < reserveOf({ freeBytes, totalBytes }, Math.max(64 * MiB, options.diskReserveBytes))
@@ -32,7 +31,7 @@ export function diskSpaceCheck({ storage, options, snapshots }: DiskSpaceCheckPa
     }
     const stateBytes = snapshots?.latest?.stateBytes;
     if (stateBytes !== undefined && snapshots?.room !== undefined && stateBytes > (await snapshots.room.estimate(0))) {
-      const problem = `no copy of the state (${Math.ceil(stateBytes / MiB)} MiB) fits, and backups and new members need one`;
+      const problem = `no copy of the state (${sizeText(stateBytes)}) fits, and backups and new members need one`;
       return { level: 'degraded', message: `${message}: ${problem}`, nextStep: 'free disk space' };
     }
     return share < 0.1 ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };

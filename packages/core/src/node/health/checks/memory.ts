@@ -1,7 +1,6 @@
 import type { HealthProbe } from '../../../api/health.js';
+import { sizeText } from '../../../util/size-text.js';
 import type { NodeContext } from '../../context/context.js';
-
-const MiB = 1024 ** 2;
 
 /**
  * Reports `degraded` if the log and its queues use more than `maxMemoryBytes`. Proposals are rejected at that limit, so
@@ -10,7 +9,7 @@ const MiB = 1024 ** 2;
 export function memoryCheck({ options }: NodeContext, memory: { readonly bytes: number }): HealthProbe {
   return () => {
     const { bytes } = memory;
-    const message = `the log and its queues use ${Math.ceil(bytes / MiB)} of ${Math.ceil(options.maxMemoryBytes / MiB)} MiB`;
+    const message = `the log and its queues use ${sizeText(bytes)} of ${sizeText(options.maxMemoryBytes)}`;
     if (bytes <= options.maxMemoryBytes) return { level: 'healthy', message };
     return {
       level: 'degraded',
