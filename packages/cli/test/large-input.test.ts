@@ -34,7 +34,8 @@ function file(content: string): string {
 const linesOf = (...pairs) => file(pairs.map(([key, value]) => `${JSON.stringify({ key, value })}\n`).join(''));
 
 it.each(['kv put key --file', 'queue push jobs --file', 'kv import'])('%s refuses a file of 1 GiB', async (words) => {
-  const path = file('');
+  // The zeros of a sparse file are not text, so the start must exceed the limit by itself.
+  const path = file('x'.repeat(32 * 2 ** 20));
   truncateSync(path, 2 ** 30);
   expect(await run(...words.split(' '), path)).toMatchObject(refusal);
 });

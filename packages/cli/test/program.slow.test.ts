@@ -137,7 +137,7 @@ it('a terminal shows progress, and colours unless NO_COLOR is set', async () => 
   const backup = join(folder, 'a.backup');
   const shown = await inTerminal(['backup', backup]);
   const steps = shown.text.split('\u001b[K');
-  expect([shown.code, steps]).toEqual([0, ['', expect.stringMatching(/^[\d.]+ MiB$/), `${backup} is intact\n`]]);
+  expect([shown.code, steps]).toEqual([0, ['', expect.stringMatching(/^[\d.]+ (Ki)?B$/), `${backup} is intact\n`]]);
   expect((await inPipe(['backup', backup])).text).toBe(`${backup} is intact\n`);
   expect((await inTerminal(['members'], { NO_COLOR: undefined })).text).toContain('\u001b[32mactive\u001b[39m');
   expect((await inTerminal(['members'])).text).not.toContain('\u001b');
