@@ -121,7 +121,7 @@ export function testPeerNames(make) {
 
   test('advises listening on IPv6 if a peer has no other address', async () => {
     replaceResolver('::1');
-    const a = await start('a', { host: '0.0.0.0' });
+    const a = await start('a', { host: '0.0.0.0', clusterSecret: 'known to every node' });
     a.transport.addPeer({ id: 'b', address: hostName, port: a.transport.address().port });
     a.transport.send('b', heartbeat(1));
     await a.losesContact('b');

@@ -27,7 +27,7 @@ export function startMember(member: Member, adminPort: number, clusterSecret: st
     // Objects cannot be sent to another thread.
     thread: false,
     storage: storageOf(member),
-    // The option `secret` of `joinCluster` would not reach this transport.
+    // The option `secret` of `joinCluster` is for the shipped transports.
     transport: wsTransport({ host, port: member.port, clusterSecret }),
     discovery: folderDiscovery(join(member.folder, 'registry')),
     bootstrapExpect: 3,

@@ -13,7 +13,7 @@ export interface Settings {
   readonly self: PeerAddress;
   /** The initial members, or those of the cluster to join. It includes `self`. */
   readonly peers: readonly PeerAddress[];
-  /** The same on all members, which then accept no other peer. It encrypts nothing. */
+  /** The same on all members, which need it beyond loopback. It keeps others out, and encrypts the traffic. */
   readonly secret?: string | undefined;
   readonly options?: Partial<RaftNodeOptions<Call, unknown, Call, unknown>>;
 }
@@ -36,7 +36,7 @@ export async function startNode(application: Application, { dir, self, peers, se
     const transport = tcpTransport({
       host: self.address,
       port: self.port,
-      ...(secret !== undefined && { clusterSecret: secret }),
+      clusterSecret: secret,
     });
     const node: Node = new RaftNode({
       nodeId: self.id,

@@ -2,7 +2,7 @@ import { type ClientHttp2Stream, connect as connectHttp2, type IncomingHttpHeade
 import { connect, type LookupFunction, type Socket } from 'node:net';
 import { unescape as unescapeMessage } from 'node:querystring';
 import { Duplex } from 'node:stream';
-import { connect as connectTls } from 'node:tls';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { PeerAddress, TlsOptions } from '@raft/core';
 import { grpcContentType } from '@raft/wire/grpc';
 import { clientOptions, type DialEvents, guardPeer, hostAndPort, type TransportSettings } from '@raft/wire/transport';
@@ -29,11 +29,14 @@ export function dialStream(
   settings: TransportSettings,
   events: DialEvents,
   lookup?: LookupFunction,
+  key?: ConnectionOptions,
 ): DialledStream {
   const { tls, maxMessageBytes } = settings;
   const remote = hostAndPort(peer.address, peer.port);
-  const origin = new URL(tls === undefined ? `http://${remote.replace(/%.*]/, ']')}` : `https://${serverName}`);
-  const socket = openSocket(peer, tls, lookup);
+  const origin = new URL(
+    (tls ?? key) === undefined ? `http://${remote.replace(/%.*]/, ']')}` : `https://${serverName}`,
+  );
+  const socket = openSocket(peer, tls, lookup, key);
   let cause: Error | undefined;
   const onError = (error: Error): void => {
     cause ??= error;
@@ -97,12 +100,14 @@ function openSocket(
   { id, address: host, port }: PeerAddress,
   tls: TlsOptions | undefined,
   lookup?: LookupFunction,
+  key?: ConnectionOptions,
 ): Socket {
   // Node would throw as well, and leave a handle open.
   if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);
+  const target = { host, port, lookup, servername: serverName, ALPNProtocols: ['h2'] };
+  if (key !== undefined) return connectTls({ ...target, ...key });
   if (tls === undefined) return connect({ host, port, lookup });
-  const options = { host, port, lookup, servername: serverName, ALPNProtocols: ['h2'], ...clientOptions(tls, id) };
-  const socket = connectTls(options);
+  const socket = connectTls({ ...target, ...clientOptions(tls, id) });
   // HTTP/2 takes the socket over in this same event, and Node aborts the process if it is destroyed by then.
   return socket.once('secureConnect', () => process.nextTick(guardPeer, socket, tls));
 }

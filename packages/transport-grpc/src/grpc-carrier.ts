@@ -1,5 +1,6 @@
 import type { ServerHttp2Stream } from 'node:http2';
 import type { LookupFunction, Socket } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import { Server, ServerCredentials, type ServerDuplexStream, type ServerOptions } from '@grpc/grpc-js';
 import type { PeerAddress, TransportContext } from '@raft/core';
 import {
@@ -35,6 +36,7 @@ const graceMs = 500;
 export class GrpcCarrier implements Carrier {
   readonly headerBytes = headerBytes;
   readonly seal = sealFrame;
+  readonly encryptsWithKey = true;
   private readonly server: Server;
   /** Inbound sockets by `address:port` of the other side, as the library names it. */
   private readonly sockets = new Map<string, Socket>();
@@ -53,17 +55,17 @@ export class GrpcCarrier implements Carrier {
     this.server = new Server(serverOptions(settings));
   }
 
-  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction): Connection {
-    const { connection, ended } = this.open(peer, events, lookup);
+  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction, key?: ConnectionOptions): Connection {
+    const { connection, ended } = this.open(peer, events, lookup, key);
     this.dialled.add(ended);
     void ended.then(() => this.dialled.delete(ended));
     return connection;
   }
 
   /** An invalid address, or a certificate that OpenSSL rejects, is reported like an unreachable peer. */
-  private open(peer: PeerAddress, events: DialEvents, lookup: LookupFunction | undefined): DialledStream {
+  private open(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction, key?: ConnectionOptions): DialledStream {
     try {
-      return dialStream(peer, this.settings, events, lookup);
+      return dialStream(peer, this.settings, events, lookup, key);
     } catch (error) {
       return failedStream(peer, error as Error, events);
     }

@@ -8,7 +8,7 @@ import {
   type Handshake,
   refusalError,
 } from '@raft/wire';
-import type { TransportSettings } from '@raft/wire/transport';
+import { type TransportSettings, verifiesDiallers } from '@raft/wire/transport';
 import protobuf from 'protobufjs/minimal.js';
 
 type UnaryCall = ServerUnaryCall<Buffer, Buffer>;
@@ -131,8 +131,7 @@ export class UnaryCalls {
     const handshakeResult = checkHandshake(hello, identity);
     if (!handshakeResult.accepted) throw refusalError(handshakeResult.refusal);
     const { clusterSecret, tls } = this.settings;
-    const isProved = tls !== undefined && tls.mutual !== false && !tls.skipVerify;
-    if (clusterSecret !== undefined && !isProved) {
+    if (clusterSecret !== undefined && !verifiesDiallers(tls)) {
       throw new RaftError('RAFT_UNAUTHENTICATED', 'a unary call cannot prove the cluster secret: use Connect');
     }
     if (!caller.vouchesFor(hello.nodeId)) {

@@ -1,4 +1,7 @@
+import { describe } from 'vitest';
 import { testPeerDown } from '../../../tooling/vitest/peer-down.ts';
 import { grpcTransport } from '../src/index.js';
 
-testPeerDown(grpcTransport);
+describe.each([{}, { clusterSecret: 'known to every node' }])('with %j', (protection) => {
+  testPeerDown((options) => grpcTransport({ ...options, ...protection }));
+});

@@ -130,7 +130,11 @@ describe('the dialler reports', () => {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const peer = { id: 'proxy', address: '127.0.0.1', port: (server.address() as AddressInfo).port };
     const onClosed = vi.fn();
-    await dialStream(peer, resolveOptions('gRPC', {}), { onOpen: () => {}, onFrame: () => {}, onClosed }).ended;
+    await dialStream(peer, resolveOptions('gRPC', { host: '127.0.0.1' }), {
+      onOpen: () => {},
+      onFrame: () => {},
+      onClosed,
+    }).ended;
     expect(onClosed.mock.calls).toMatchObject([[{ message: expect.stringContaining(reason) }]]);
   });
 });

@@ -60,18 +60,6 @@ it('the circuit opens for a peer that cannot be dialled, unless the breaker is o
   expect(await circuitAfterFailures(0)).toBe('closed');
 });
 
-it.each(['\n', '\r\n'])('nodes whose clusterSecret differs only by the line end %j connect', async (end) => {
-  const clusterSecret = 'the one that all nodes know';
-  const { node } = await startNode({ clusterSecret });
-  const { node: other } = await startNode({ clusterSecret: clusterSecret + end }, { nodeId: 'other' });
-  node.knows(other);
-  node.transport.send('other', heartbeat(1));
-  expect((await other.receives(1))[0]?.from.id).toBe('node');
-  other.knows(node);
-  other.transport.send('node', heartbeat(2));
-  expect((await node.receives(1))[0]?.from.id).toBe('other');
-});
-
 it('nodes connect only to nodes with the same clusterSecret', async () => {
   const one: TcpTransportOptions = { clusterSecret: 'the one that all nodes know' };
   const other: TcpTransportOptions = { clusterSecret: 'another one, of a stranger' };

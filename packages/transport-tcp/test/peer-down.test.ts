@@ -1,4 +1,7 @@
+import { describe } from 'vitest';
 import { testPeerDown } from '../../../tooling/vitest/peer-down.ts';
 import { tcpTransport } from '../src/index.js';
 
-testPeerDown(tcpTransport);
+describe.each([{}, { clusterSecret: 'known to every node' }])('with %j', (protection) => {
+  testPeerDown((options) => tcpTransport({ ...options, ...protection }));
+});

@@ -19,6 +19,8 @@ const valid = {
   multiplexing: true,
   compression: { enabled: true, level: 1, thresholdBytes: 1 },
   clusterSecret: 'known to every node',
+  previousClusterSecrets: ['known before'],
+  allowUnauthenticated: false,
   circuitBreaker: { circuitBreakerThreshold: 5, circuitBreakerTimeoutMs: 5_000 },
 };
 

@@ -28,6 +28,8 @@ const context: TransportContext = {
 const coded = (code: string, message = /./) =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });
 
+const clusterSecret = 'known to every node';
+
 describe('options', () => {
   it.each([{}, { credentials: null }, { cert: 'a', key: 'b' }])(
     "a tls of %j fails a node's start with a code",
@@ -59,7 +61,9 @@ describe('options', () => {
   });
 
   it('that are undefined have their defaults', () => {
-    expect(() => tcpTransport({ port: undefined as never, compression: { level: undefined as never } })).not.toThrow();
+    expect(() =>
+      tcpTransport({ host: '127.0.0.1', port: undefined as never, compression: { level: undefined as never } }),
+    ).not.toThrow();
   });
 });
 
@@ -79,7 +83,7 @@ describe('start', () => {
   });
 
   it('rejects an address that this machine does not have', async () => {
-    const transport = tcpTransport({ host: '203.0.113.1', port: 0 });
+    const transport = tcpTransport({ host: '203.0.113.1', port: 0, clusterSecret });
     await expect(transport.start(context)).rejects.toThrow(coded('RAFT_TRANSPORT_UNAVAILABLE', /203.0.113.1:0/));
     await transport.stop();
   });
@@ -109,20 +113,21 @@ describe('the address', () => {
   });
 
   it('of a node that listens everywhere can be dialled from this machine', async () => {
-    const { node } = await startNode({ host: '0.0.0.0' });
+    const { node } = await startNode({ host: '0.0.0.0', clusterSecret });
     expect(node.transport.address().address).toBe('127.0.0.1');
     (await RawSocket.dial(node.transport.address())).destroy();
   });
 
   it('that a node on a wildcard advertises is the source address of its connections', async () => {
     const listener = await startListener();
-    const { node } = await startNode({ host: '0.0.0.0' });
+    const { node } = await startNode({ host: '0.0.0.0', clusterSecret });
+    listener.hangUpOn(1);
     node.transport.addPeer({ id: 'raw', ...listener.address });
     node.transport.send('raw', heartbeat(1));
     const hello = await (await listener.connection(0)).accept();
     expect(hello).toMatchObject({ address: '', port: node.transport.address().port });
 
-    const other = await startNode({}, { nodeId: 'other' });
+    const other = await startNode({ clusterSecret }, { nodeId: 'other' });
     node.knows(other.node);
     await node.sendUntilReceived(other.node, heartbeat(1));
     await other.node.sendUntilReceived(node, heartbeat(2));
@@ -133,8 +138,8 @@ const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ 
 
 describe.skipIf(!hasIpv6)('IPv6', () => {
   it.each(['::1', '::'])('works on %s', async (host) => {
-    const a = await startNode({ host }, { nodeId: 'a' });
-    const b = await startNode({ host }, { nodeId: 'b' });
+    const a = await startNode({ host, clusterSecret }, { nodeId: 'a' });
+    const b = await startNode({ host, clusterSecret }, { nodeId: 'b' });
     expect(a.node.transport.address().address).toBe('::1');
     a.node.knows(b.node);
     await a.node.sendUntilReceived(b.node, heartbeat(1));

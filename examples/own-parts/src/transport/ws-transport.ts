@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { connect, type LookupFunction, Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { PeerAddress, TlsOptions, Transport, TransportContext } from '@raft/core';
 import {
   type Carrier,
@@ -38,8 +38,10 @@ function wsCarrier(settings: TransportSettings, context: TransportContext): Carr
   return {
     headerBytes,
     seal,
-    dial(peer, events, lookup) {
-      const socket = openSocket(peer, tls, lookup);
+    // The entrance accepts the connections that `key` encrypts.
+    encryptsWithKey: true,
+    dial(peer, events, lookup, key) {
+      const socket = openSocket(peer, tls, lookup, key);
       dialled.add(socket.once('close', () => dialled.delete(socket)));
       // The socket decides where the request goes, so the name is never resolved.
       const ws = new WebSocket('ws://peer.invalid', { ...limits, createConnection: () => socket });
@@ -64,9 +66,15 @@ function wsCarrier(settings: TransportSettings, context: TransportContext): Carr
 }
 
 /** `dial` must not throw, so even an invalid address becomes an event of the socket. */
-function openSocket(peer: PeerAddress, tls: TlsOptions | undefined, lookup: LookupFunction | undefined): Socket {
+function openSocket(
+  peer: PeerAddress,
+  tls: TlsOptions | undefined,
+  lookup?: LookupFunction,
+  key?: ConnectionOptions,
+): Socket {
   const target = { host: peer.address, port: peer.port, lookup };
   try {
+    if (key !== undefined) return connectTls({ ...target, ...key });
     if (tls === undefined) return connect(target);
     const socket = connectTls({ ...target, ...clientOptions(tls, peer.id) });
     // Closes the socket if the peer's certificate is revoked, now or later.

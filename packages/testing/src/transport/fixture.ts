@@ -38,7 +38,7 @@ export interface TransportCapabilities {
   readonly lanes: boolean;
   /** `maxMessageBytes` is enforced. */
   readonly messageLimit: boolean;
-  /** A peer without the `clusterSecret` is rejected. */
+  /** A peer without the `clusterSecret` is rejected, and the secret encrypts the connections. */
   readonly clusterSecret: boolean;
 }
 

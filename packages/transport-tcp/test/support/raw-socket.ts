@@ -127,10 +127,12 @@ export class RawSocket {
 /** A listener that a test answers by hand. */
 export class RawListener {
   readonly connections: RawSocket[] = [];
+  private unwanted = 0;
   private readonly changed = new Signal();
 
   private constructor(private readonly server: Server) {
     server.on('connection', (socket) => {
+      if (this.unwanted-- > 0) return void socket.on('error', () => {}).once('data', () => socket.destroy());
       this.connections.push(new RawSocket(socket));
       this.changed.notify();
     });
@@ -145,6 +147,11 @@ export class RawListener {
 
   get address(): { address: string; port: number } {
     return { address: '127.0.0.1', port: (this.server.address() as AddressInfo).port };
+  }
+
+  /** Closes the next `count` connections at their first bytes, and does not list them. */
+  hangUpOn(count: number): void {
+    this.unwanted = count;
   }
 
   /** The connection number `index`, counted from 0, as soon as it is made. */

@@ -23,8 +23,6 @@ export function isNonce(nonce: Uint8Array): boolean {
  * @param reply the bytes of the acceptor's `HandshakeReply`
  */
 export function proofOf(secret: string, prover: Prover, hello: Uint8Array, reply: Uint8Array): Buffer {
-  // The error of `createHmac` would quote the number.
-  if (['number', 'bigint'].includes(typeof secret)) throw new TypeError('clusterSecret must be a string, not a number');
   const helloLength = Buffer.alloc(4);
   helloLength.writeUInt32LE(hello.length);
   return createHmac('sha256', secret)
@@ -38,13 +36,4 @@ export function proofOf(secret: string, prover: Prover, hello: Uint8Array, reply
 /** Compares a proof with the expected one in constant time. */
 export function isProof(proof: Uint8Array, expected: Uint8Array): boolean {
   return proof.length === expected.length && timingSafeEqual(proof, expected);
-}
-
-/**
- * The secret as it is, and with each other line end. Version 0.1.0 kept a line end that came from an environment variable, so
- * the nodes of a cluster that is being upgraded can differ in that.
- */
-export function spellingsOf(secret: string): string[] {
-  const bare = secret.replace(/[\r\n]+$/, '');
-  return [...new Set([secret, bare, `${bare}\n`, `${bare}\r\n`, `${bare}\r`])];
 }

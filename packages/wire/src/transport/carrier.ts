@@ -1,4 +1,5 @@
 import type { LookupFunction } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import type { PeerAddress } from '@raft/core';
 
 /** Frame types. Messages flow from the dialler to the acceptor; only control frames flow back. */
@@ -77,13 +78,18 @@ export interface Connection {
 export interface Carrier {
   /** Bytes to leave free in front of a payload. */
   readonly headerBytes: number;
+  /**
+   * Confirms that `dial` encrypts with `key`, and that `listen` accepts such connections, as `Entrance` does. Without it, a
+   * transport that has a `clusterSecret` and no `tls` does not start.
+   */
+  readonly encryptsWithKey?: boolean;
   /** Turns a buffer into a frame. The payload starts at `headerBytes`. */
   seal(frame: Buffer, kind: FrameKind, deflated?: boolean): void;
   /**
    * Opens a connection. Failures are reported to `events`. Pass `lookup` to `net.connect`, so that the connection does
-   * not depend on DNS once the peer's address is known.
+   * not depend on DNS once the peer's address is known. If there is a `key`, connect with `tls.connect` and those options.
    */
-  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction): Connection;
+  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction, key?: ConnectionOptions): Connection;
   /**
    * Listens and returns the port. Calls `accept` for every connection. On failure, rejects with
    * `RAFT_TRANSPORT_UNAVAILABLE` and leaves nothing open.

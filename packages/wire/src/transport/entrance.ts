@@ -1,10 +1,17 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer, type TLSSocket, type Server as TlsServer } from 'node:tls';
+import {
+  createServer as createTlsServer,
+  type TlsOptions as ServerTlsOptions,
+  type TLSSocket,
+  type Server as TlsServer,
+} from 'node:tls';
 import { RaftError, type Timer, type TransportContext } from '@raft/core';
 import { hostAndPort } from './address.js';
+import { isKeyed, keyedServerOptions, keysOf } from './keys.js';
 import { LogThrottle } from './log-throttle.js';
 import { OpenSockets } from './open-sockets.js';
 import type { TransportSettings } from './options.js';
+import { detectTls } from './plain-fallback.js';
 import { acceptorContextOptions, guardPeer, onCredentialsChange, serverOptions } from './tls.js';
 
 export interface EntranceOptions {
@@ -28,8 +35,8 @@ const checkIntervalMs = 100;
 const checksPerRefill = 100;
 
 /**
- * Listens for plain or TLS connections. Unidentified connections have their own limit, so they cannot lock peers out:
- * the oldest is closed to make room for a new one.
+ * Listens for connections, and decrypts them with the certificate or the cluster secret. With a secret, the dialler must send
+ * first. Unidentified connections have their own limit, so they cannot lock peers out: the oldest is closed to make room.
  */
 export class Entrance {
   /** The raw sockets of unidentified connections, by remote address. */
@@ -61,17 +68,18 @@ export class Entrance {
     const { tls, connectionTimeoutMs } = settings;
     // Small frames must not wait for the acknowledgement of earlier ones.
     const noDelay = true;
+    const { alpnProtocols } = options;
+    const alpn = alpnProtocols === undefined ? {} : { ALPNProtocols: alpnProtocols };
     if (tls === undefined) {
+      const accept = isKeyed(settings) ? this.keyedOrPlain(alpn, onSocket) : onSocket;
       this.server = createServer({ noDelay });
       this.server.on('connection', (socket) => {
         this.onUnidentified(socket);
-        onSocket(socket);
+        accept(socket);
       });
       this.stopListening = () => {};
       return;
     }
-    const { alpnProtocols } = options;
-    const alpn = alpnProtocols === undefined ? {} : { ALPNProtocols: alpnProtocols };
     const server = createTlsServer({ noDelay, ...alpn, ...serverOptions(tls, connectionTimeoutMs) });
     server.on('secureConnection', (socket) => {
       if (!guardPeer(socket, tls)) return;
@@ -116,6 +124,27 @@ export class Entrance {
     if (grace !== undefined) await grace;
     for (const socket of this.unidentified.values()) socket.destroySoon();
     await Promise.all([stopped, this.sockets.closed()]);
+  }
+
+  /** The handshake of a plain connection decides whether it may stay. */
+  private keyedOrPlain(alpn: ServerTlsOptions, onSocket: (socket: Socket) => void): (socket: Socket) => void {
+    const { connectionTimeoutMs } = this.settings;
+    const options = { ...alpn, ...keyedServerOptions(keysOf(this.settings)), handshakeTimeout: connectionTimeoutMs };
+    const keyed = createTlsServer(options, (socket) => {
+      this.admit(socket);
+      onSocket(socket);
+    });
+    // A peer tries each of its secrets. If none fits, its plain handshake follows, whose rejection is logged with the cause.
+    keyed.on('tlsClientError', (_error, socket) => socket.destroy());
+    return (socket) => {
+      const silence = this.context.clock.setTimer(() => socket.destroy(), connectionTimeoutMs);
+      socket.on('error', () => {}).once('close', () => silence.cancel());
+      detectTls(socket, (isTls) => {
+        silence.cancel();
+        if (isTls) keyed.emit('connection', socket);
+        else onSocket(socket);
+      });
+    };
   }
 
   private onUnidentified(socket: Socket): void {

@@ -6,6 +6,7 @@ import type { Compressor } from './compressor.js';
 import type { LogThrottle } from './log-throttle.js';
 import type { TransportSettings } from './options.js';
 import type { PeerLimitsTable } from './peer-limits.js';
+import type { Secrets } from './secrets.js';
 import type { TrafficCounter } from './traffic.js';
 
 /** State shared by the parts of one started transport. */
@@ -18,8 +19,7 @@ export interface Environment {
   readonly circuits: Circuits;
   readonly traffic: TrafficCounter;
   readonly peerLimits: PeerLimitsTable;
-  /** By peer, the spelling of the cluster secret that it has proved; see `spellingsOf`. */
-  readonly peerSecrets: Map<string, string>;
+  readonly secrets: Secrets;
   readonly throttle: LogThrottle;
   /** Random per start. Tells peers that connections to an earlier process are dead. */
   readonly session: string;

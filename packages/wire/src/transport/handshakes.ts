@@ -5,6 +5,8 @@ import { supportedVersions } from '../handshake/handshake.js';
 import { newNonce } from '../handshake/proof.js';
 import type { HandshakeResult } from '../handshake/rules.js';
 import type { Environment } from './environment.js';
+import { isKeyed } from './keys.js';
+import { keyedFeature } from './plain-fallback.js';
 
 const features: readonly string[] = [deflateFeature];
 
@@ -30,7 +32,7 @@ export function helloTo(targetId: string, purpose: Purpose, environment: Environ
   const { context, session } = environment;
   return {
     versions: supportedVersions,
-    features,
+    features: [...features, ...environment.secrets.features],
     ...context.identity,
     ...environment.advertised(),
     ...purpose,
@@ -46,7 +48,7 @@ export function replyWith(handshakeResult: HandshakeResult, environment: Environ
   const { context, session } = environment;
   return {
     version: handshakeResult.accepted ? handshakeResult.version : 0,
-    features,
+    features: isKeyed(environment.settings) ? [...features, keyedFeature] : features,
     ...context.identity,
     session,
     limits: limitsOf(environment),

@@ -114,21 +114,29 @@ export class Inbound implements ConnectionEvents {
   }
 
   private onHandshake(payload: Buffer): void {
-    const { clusterSecret } = this.environment.settings;
     const hello = decodeHandshake(payload);
-    const handshakeResult =
-      clusterSecret === undefined || isNonce(hello.nonce) ? this.events.check(hello) : secretMissing;
+    const key = isNonce(hello.nonce) ? this.environment.secrets.sharedWith(hello) : undefined;
+    const handshakeResult = (key === undefined ? this.checkWithoutKey(hello) : undefined) ?? this.events.check(hello);
     const reply = encodeHandshakeReply(replyWith(handshakeResult, this.environment));
     this.write(FrameKind.handshakeReply, reply);
     if (!handshakeResult.accepted) {
       this.refuse(handshakeResult.refusal.message);
-    } else if (clusterSecret === undefined) {
+    } else if (key === undefined) {
       this.accept(hello);
     } else {
-      const secret = this.environment.peerSecrets.get(hello.nodeId) ?? clusterSecret;
-      this.write(FrameKind.proof, proofOf(secret, 'acceptor', payload, reply));
-      this.unproved = { hello, expected: proofOf(secret, 'dialler', payload, reply) };
+      this.write(FrameKind.proof, proofOf(key.secret, 'acceptor', payload, reply));
+      this.unproved = { hello, expected: proofOf(key.secret, 'dialler', payload, reply) };
     }
+  }
+
+  /** The rejection of a dialler that shares no secret with this node; undefined if it needs none. */
+  private checkWithoutKey(hello: Handshake): HandshakeResult | undefined {
+    const { clusterSecret, allowUnauthenticated } = this.environment.settings;
+    if (clusterSecret === undefined) return undefined;
+    if (!isNonce(hello.nonce)) return allowUnauthenticated ? undefined : unauthenticated('no');
+    // A node of another cluster has another secret too, and that is not the cause to report.
+    const handshakeResult = this.events.check(hello);
+    return handshakeResult.accepted ? unauthenticated('a different') : handshakeResult;
   }
 
   private onProof(kind: FrameKind, payload: Buffer, { hello, expected }: NonNullable<typeof this.unproved>): void {
@@ -224,7 +232,7 @@ export class Inbound implements ConnectionEvents {
   }
 }
 
-const secretMissing: HandshakeResult = {
-  accepted: false,
-  refusal: { reason: 'authentication', message: 'the dialler has no cluster secret (clusterSecret)' },
-};
+function unauthenticated(has: 'no' | 'a different'): HandshakeResult {
+  const message = `the dialler has ${has} cluster secret (clusterSecret)`;
+  return { accepted: false, refusal: { reason: 'authentication', message } };
+}

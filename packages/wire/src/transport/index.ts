@@ -18,4 +18,4 @@ export {
   type TransportOptions,
   type TransportSettings,
 } from './options.js';
-export { clientOptions, guardPeer, secureContextOptions, vouchesFor, wrongName } from './tls.js';
+export { clientOptions, guardPeer, secureContextOptions, verifiesDiallers, vouchesFor, wrongName } from './tls.js';

@@ -16,11 +16,14 @@ import { type Carrier, FrameKind } from './carrier.js';
 import { reportCertificateProblems, requireUsages } from './certificate-check.js';
 import { Compressor } from './compressor.js';
 import type { Environment } from './environment.js';
+import { keysOf } from './keys.js';
 import { LogThrottle } from './log-throttle.js';
 import type { TransportSettings } from './options.js';
 import { Peer } from './peer.js';
 import { PeerLimitsTable } from './peer-limits.js';
+import { requireEncryption } from './protection.js';
 import { Rotation } from './rotation.js';
+import { Secrets } from './secrets.js';
 import { currentCredentials } from './tls.js';
 import { TrafficCounter } from './traffic.js';
 
@@ -72,6 +75,7 @@ export class MessageTransport implements AdjustableTransport {
     }
     if (this.starting !== undefined) throw new RaftError('RAFT_ALREADY_STARTED', 'this transport was started already');
     const environment = this.environmentFor(context);
+    requireEncryption(environment.carrier, this.settings);
     const acceptor = this.acceptorFor(environment);
     try {
       const listening = environment.carrier.listen((connection) => acceptor.accept(connection));
@@ -229,7 +233,7 @@ export class MessageTransport implements AdjustableTransport {
       circuits,
       traffic,
       peerLimits: this.limits,
-      peerSecrets: new Map(),
+      secrets: new Secrets(keysOf(settings)),
       throttle: new LogThrottle(context.clock, context.logger),
       compressor: new Compressor(carrier, settings.compression),
       session: `${context.clock.wallNow().toString(36)}-${context.random().toString(36).slice(2)}`,
@@ -279,7 +283,7 @@ export class MessageTransport implements AdjustableTransport {
     this.peers.get(peerId)?.close();
     this.circuits.forget(peerId);
     this.openCircuits.delete(peerId);
-    this.running?.environment.peerSecrets.delete(peerId);
+    this.running?.environment.secrets.forget(peerId);
     return this.peers.delete(peerId);
   }
 

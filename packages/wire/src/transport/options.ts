@@ -1,6 +1,8 @@
 import { RaftError, type TlsOptions } from '@raft/core';
 import type { CircuitLimits } from '@raft/resilience';
+import { isLoopback } from './address.js';
 import { defaultPeerNames, isPeerName } from './peer-names.js';
+import { protectionProblems } from './protection.js';
 
 /** Compression of single messages (RFC 1950), used towards peers that can read it. */
 export interface CompressionOptions {
@@ -14,7 +16,11 @@ export interface CompressionOptions {
 
 /** Options common to all network transports. */
 export interface TransportOptions {
-  /** Host name or address to listen on. Default `0.0.0.0`: every IPv4 address; `::` is every address. */
+  /**
+   * Host name or address to listen on; `0.0.0.0` is every IPv4 address, and `::` every address. Default `0.0.0.0`, or
+   * `advertiseAddress` if that is on loopback. Beyond loopback, the transport needs `clusterSecret`, mutual `tls` with a
+   * `ca`, or `allowUnauthenticated`.
+   */
   readonly host?: string;
   /** Port to listen on, 0–65535. Default 7000. 0: any free one, see `Transport.address()`. */
   readonly port?: number;
@@ -68,14 +74,20 @@ export interface TransportOptions {
   readonly multiplexing?: boolean;
   /** Deflates large messages, for peers that support it. Worth its CPU time on slow networks only. Default: off. */
   readonly compression?: CompressionOptions;
-  /** Encrypts connections and authenticates peers by certificate. Default: plain connections. */
+  /** Encrypts connections and authenticates peers by certificate. Default: no certificates. */
   readonly tls?: TlsOptions;
   /**
-   * A secret shared by all nodes. A peer that cannot prove that it knows the secret is rejected. Meant for networks
-   * without TLS: it authenticates but does not encrypt. A secret of fewer than 16 characters can be brute-forced from
-   * one recorded handshake. Default: none.
+   * A random secret that all nodes share. It keeps other peers out, and encrypts the connections unless `tls` does. Beyond
+   * loopback, it needs 16 characters or more. Default: none.
    */
-  readonly clusterSecret?: string;
+  readonly clusterSecret?: string | undefined;
+  /** Up to eight secrets that other nodes may still have during a change of `clusterSecret`. Default: none. */
+  readonly previousClusterSecrets?: readonly string[];
+  /**
+   * Also connects to peers that have no secret, in plain text. Anyone who reaches the port can then read and change the
+   * data. Default false.
+   */
+  readonly allowUnauthenticated?: boolean;
   /**
    * When to pause dialling a failing peer for entries and snapshots. Votes and heartbeats are never paused, and close
    * the circuit as soon as they get through.
@@ -96,14 +108,16 @@ const mebibyte = 1024 * 1024;
 const maxTimerMs = 2 ** 31 - 1;
 
 /**
- * Fills in the defaults. Throws `RAFT_INVALID_CONFIG` that names every option out of range.
+ * Fills in the defaults. Throws `RAFT_INVALID_CONFIG` that names every option out of range, or if the port would be open
+ * to anyone.
  *
  * @param name of the transport, for the message
  */
 export function resolveOptions(name: string, options: TransportOptions): TransportSettings {
   const maxMessageBytes = options.maxMessageBytes ?? 4 * mebibyte;
+  const { advertiseAddress = '' } = options;
   const settings: TransportSettings = {
-    host: '0.0.0.0',
+    host: isLoopback(advertiseAddress) ? advertiseAddress : '0.0.0.0',
     port: 7000,
     timeoutMs: 10_000,
     connectionTimeoutMs: 5_000,
@@ -115,6 +129,8 @@ export function resolveOptions(name: string, options: TransportOptions): Transpo
     maxQueueBytes: Math.max(5 * maxMessageBytes, 32 * mebibyte),
     multiplexing: true,
     circuitBreaker: {},
+    previousClusterSecrets: [],
+    allowUnauthenticated: false,
     ...defined(options),
     maxMessageBytes,
     compression: { enabled: false, level: 6, thresholdBytes: 1024, ...defined(options.compression ?? {}) },
@@ -152,11 +168,10 @@ function problemsOf(settings: TransportSettings): string[] {
     .map(([name, value, min, max]) => `${name} = ${value}, which is not an integer from ${min} to ${max}`);
   if (settings.host === '') problems.push('an empty host');
   if (settings.advertiseAddress === '') problems.push('an empty advertiseAddress');
-  if (settings.clusterSecret === '') problems.push('an empty clusterSecret');
   const { peerNames = defaultPeerNames } = settings.tls ?? {};
   if (!Array.isArray(peerNames) || peerNames.length === 0 || !peerNames.every(isPeerName)) {
     const examples = "'{id}.raft.svc', '*.raft.svc' or 'spiffe://example.org/{id}'";
     problems.push(`peerNames = ${JSON.stringify(peerNames)}, which is not a list of names such as ${examples}`);
   }
-  return problems;
+  return [...problems, ...protectionProblems(settings)];
 }

@@ -1,7 +1,7 @@
 import { type PeerAddress, RaftError, type RaftErrorCode, type RaftErrorOptions, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
 import type { Handshake, HandshakeReply } from '../handshake/handshake.js';
-import { isProof, proofOf, spellingsOf } from '../handshake/proof.js';
+import { proofOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
 import type { NamedDial } from '../names/names.js';
@@ -13,6 +13,8 @@ import type { Environment } from './environment.js';
 import { type Agreement, agreementFrom, helloTo, type Purpose } from './handshakes.js';
 import { IdleTimer } from './idle-timer.js';
 import { KeepAlive, type KeepAliveTimes } from './keep-alive.js';
+import { isKeyed } from './keys.js';
+import { DialAttempts } from './plain-fallback.js';
 
 export interface OutboundEvents {
   /** The handshake is done: messages may be written to the connection. */
@@ -45,11 +47,13 @@ function messageOf(error: Error): string {
 
 /** One connection that this node has dialled. */
 export class Outbound implements DialEvents {
-  private readonly connection: Connection;
+  private connection: Connection;
+  private readonly attempts: DialAttempts;
   private readonly name: NamedDial;
   private readonly hello: Handshake;
   private readonly helloBytes: Uint8Array;
-  private readonly handshakeTimer: Timer;
+  private readonly handshakeMs: number;
+  private handshakeTimer: Timer | undefined;
   /** The handshake reply, held until its proof arrives. */
   private unproved: { readonly reply: HandshakeReply; readonly bytes: Uint8Array } | undefined;
   private agreement: Agreement | undefined;
@@ -70,7 +74,7 @@ export class Outbound implements DialEvents {
     /** Consecutive failed dials before this one. */
     failures = 0,
   ) {
-    const { context, settings, carrier, names } = environment;
+    const { context, settings, secrets, names } = environment;
     this.respondedAt = context.clock.now();
     this.backlog = new Backlog(this.respondedAt, 0);
     this.hello = helloTo(peer.id, purpose, environment);
@@ -79,11 +83,10 @@ export class Outbound implements DialEvents {
     // waits longer.
     const urgentMs = Math.max(leastHandshakeMs, silentReconnects * context.maxReconnectDelayMs) * 2 ** failures;
     const patienceMs = purpose.lane === 'control' ? urgentMs : Number.POSITIVE_INFINITY;
-    const handshakeMs = Math.min(settings.connectionTimeoutMs, patienceMs);
-    this.handshakeTimer = context.clock.setTimer(() => this.onHandshakeTimeout(handshakeMs), handshakeMs);
+    this.handshakeMs = Math.min(settings.connectionTimeoutMs, patienceMs);
     this.name = names.dial({ onFailed: events.onNameFailed, onMoved: events.onMoved });
-    this.connection = carrier.dial(peer, this, this.name.lookup);
-    this.connection.maxPayloadBytes = wireLimits.handshakeBytes;
+    this.attempts = new DialAttempts(isKeyed(settings) ? secrets.keys : []);
+    this.connection = this.dial();
   }
 
   /** The peer's session, once the handshake is done. */
@@ -138,8 +141,21 @@ export class Outbound implements DialEvents {
   }
 
   onClosed(cause: Error | undefined): void {
-    if (cause === undefined) this.onHangUp();
+    if (this.closed) return;
+    if (this.attempts.advance()) this.connection = this.dial();
+    else if (this.attempts.isBlocked) this.onBlocked(cause);
+    else if (cause === undefined) this.onHangUp();
     else this.onError(cause);
+  }
+
+  /** All attempts belong to one dial, so the waiting messages stay, and the peer counts as failed only after the last. */
+  private dial(): Connection {
+    const { carrier, context } = this.environment;
+    this.handshakeTimer?.cancel();
+    this.handshakeTimer = context.clock.setTimer(() => this.onHandshakeTimeout(), this.handshakeMs);
+    const connection = carrier.dial(this.peer, this, this.name.lookup, this.attempts.options);
+    connection.maxPayloadBytes = wireLimits.handshakeBytes;
+    return connection;
   }
 
   private read({ kind, payload }: Frame): void {
@@ -153,26 +169,28 @@ export class Outbound implements DialEvents {
       this.fail('RAFT_CONNECTION_FAILED', 'it did not answer the handshake');
       return;
     }
+    this.attempts.onAnswer();
+    const { clusterSecret, allowUnauthenticated } = this.environment.settings;
     const reply = decodeHandshakeReply(payload);
     const handshakeResult = checkReply(reply, this.hello);
     if (!handshakeResult.accepted) this.down(refusalError(handshakeResult.refusal));
-    else if (this.environment.settings.clusterSecret === undefined) this.up(reply);
-    else if (reply.nonce.length === 0) this.fail('RAFT_UNAUTHENTICATED', 'it has no cluster secret (clusterSecret)');
-    else this.unproved = { reply, bytes: payload };
+    else if (clusterSecret === undefined) this.up(reply);
+    else if (reply.nonce.length > 0) this.unproved = { reply, bytes: payload };
+    else if (allowUnauthenticated) this.up(reply);
+    else this.fail('RAFT_UNAUTHENTICATED', 'it has no cluster secret (clusterSecret)');
   }
 
   private onProof(kind: FrameKind, payload: Buffer, { reply, bytes }: NonNullable<typeof this.unproved>): void {
-    const { clusterSecret = '' } = this.environment.settings;
-    const secret = spellingsOf(clusterSecret).find((one) =>
-      isProof(payload, proofOf(one, 'acceptor', this.helloBytes, bytes)),
-    );
-    if (kind !== FrameKind.proof || secret === undefined) {
+    const key = this.environment.secrets.provedBy(this.peer.id, payload, this.helloBytes, bytes);
+    this.unproved = undefined;
+    if (kind !== FrameKind.proof || key === undefined) {
       this.fail('RAFT_UNAUTHENTICATED', 'it has a different cluster secret (clusterSecret)');
-      return;
+    } else if (this.attempts.rejects(reply, key)) {
+      this.connection.destroy();
+    } else {
+      this.write(FrameKind.proof, proofOf(key.secret, 'dialler', this.helloBytes, bytes));
+      this.up(reply);
     }
-    this.environment.peerSecrets.set(this.peer.id, secret);
-    this.write(FrameKind.proof, proofOf(secret, 'dialler', this.helloBytes, bytes));
-    this.up(reply);
   }
 
   private onLater(kind: FrameKind): void {
@@ -195,7 +213,7 @@ export class Outbound implements DialEvents {
 
   private up(reply: HandshakeReply): void {
     const { context, settings } = this.environment;
-    this.handshakeTimer.cancel();
+    this.handshakeTimer?.cancel();
     this.name.end();
     this.respondedAt = context.clock.now();
     this.agreement = agreementFrom(reply, this.environment);
@@ -244,8 +262,8 @@ export class Outbound implements DialEvents {
     return { ...idle, busyIntervalMs: urgentMs / 2, busyTimeoutMs };
   }
 
-  private onHandshakeTimeout(limitMs: number): void {
-    this.fail('RAFT_CONNECTION_TIMEOUT', this.withNameProblem(`no handshake within ${limitMs} ms`));
+  private onHandshakeTimeout(): void {
+    this.fail('RAFT_CONNECTION_TIMEOUT', this.withNameProblem(`no handshake within ${this.handshakeMs} ms`));
   }
 
   private withNameProblem(reason: string): string {
@@ -260,6 +278,12 @@ export class Outbound implements DialEvents {
   private onError(cause: Error): void {
     const details = { isBrokenOff: this.agreement === undefined && isBrokenOff(cause) };
     this.fail('RAFT_CONNECTION_FAILED', this.withNameProblem(messageOf(cause)), { cause, details });
+  }
+
+  private onBlocked(cause: Error | undefined): void {
+    const what =
+      'it has the cluster secret, but only plain connections reach it: let any proxy on the way pass TLS through';
+    this.fail('RAFT_CONNECTION_FAILED', what, { cause, details: { isBrokenOff: true } });
   }
 
   /** A peer that rejects the certificate sends no reason: the connection just closes. */
@@ -289,7 +313,7 @@ export class Outbound implements DialEvents {
   private release(): boolean {
     if (this.closed) return false;
     this.closed = true;
-    this.handshakeTimer.cancel();
+    this.handshakeTimer?.cancel();
     this.name.end();
     this.idle?.stop();
     this.keepAlive?.stop();

@@ -52,6 +52,12 @@ export function acceptorContextOptions(tls: TlsOptions): SecureContextOptions {
   return { ...secureContextOptions(tls), secureOptions };
 }
 
+/** Whether every dialler needs a certificate from an authority that the user has chosen. Anyone can get one from a public authority. */
+export function verifiesDiallers(tls: TlsOptions | undefined): boolean {
+  if (!tls?.credentials || tls.mutual === false || tls.skipVerify) return false;
+  return Boolean(currentCredentials(tls).ca);
+}
+
 /** Server options. With `mutual`, a client needs a certificate signed by the CA. */
 export function serverOptions(tls: TlsOptions, handshakeTimeout: number): ServerTlsOptions {
   const { mutual = true, skipVerify = false } = tls;

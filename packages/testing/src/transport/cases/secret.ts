@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { heartbeat } from '../messages.js';
+import { heartbeat, snapshotChunk } from '../messages.js';
+import { TcpProxy } from '../tcp-proxy.js';
 import type { Case } from './case.js';
 
 const clusterSecret = 'correct horse battery staple';
@@ -12,6 +13,18 @@ export const secretCases: readonly Case[] = [
       const [a, b] = await cluster.pair({ clusterSecret });
       await a.sendUntilReceived(b, heartbeat(1));
       await b.sendUntilReceived(a, heartbeat(2));
+    },
+  },
+  {
+    name: 'hides the messages from whoever carries them',
+    needs: ['clusterSecret', 'tcp'],
+    async run(cluster) {
+      const [a, b] = await cluster.pair({ clusterSecret });
+      const proxy = cluster.use(await TcpProxy.start(b.transport.address()));
+      a.knows(b, proxy.address);
+      const [byte, size] = [0x5a, 32];
+      await a.sendUntilReceived(b, snapshotChunk(byte, size));
+      assert.ok(!proxy.recorded.includes(Buffer.alloc(size, byte)), 'a secret must encrypt the connections');
     },
   },
   ...(

@@ -1,0 +1,4 @@
+import { testClusterSecret } from '../../../tooling/vitest/cluster-secret.ts';
+import { tcpTransport } from '../src/index.js';
+
+testClusterSecret(tcpTransport);

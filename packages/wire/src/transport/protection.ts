@@ -1,0 +1,49 @@
+/** The rules for the options that keep others off a transport's port. */
+import { RaftError } from '@raft/core';
+import { isLoopback } from './address.js';
+import type { Carrier } from './carrier.js';
+import { isKeyed, withoutLineEnds } from './keys.js';
+import type { TransportSettings } from './options.js';
+import { verifiesDiallers } from './tls.js';
+
+/** A shorter secret can be found by trying, from one recorded handshake. */
+const minSecretLength = 16;
+/** Each costs a dial to a peer that has none of them. */
+const maxPreviousSecrets = 8;
+
+const makeSecret = 'Make a secret with `openssl rand -base64 32`, and give the same one to all members';
+
+const isSecret = (value: unknown): boolean => typeof value === 'string' && withoutLineEnds(value) !== '';
+
+/** Each completes "the transport cannot use …", and quotes no secret. */
+export function protectionProblems(settings: TransportSettings): string[] {
+  const { clusterSecret, previousClusterSecrets: previous, allowUnauthenticated } = settings;
+  if (clusterSecret !== undefined && !isSecret(clusterSecret)) {
+    return ['an empty clusterSecret, or one that is not a string'];
+  }
+  if (!Array.isArray(previous) || previous.length > maxPreviousSecrets || ![...previous].every(isSecret)) {
+    return [`previousClusterSecrets, which is not a list of up to ${maxPreviousSecrets} secrets`];
+  }
+  if (clusterSecret === undefined && previous.length > 0) return ['previousClusterSecrets without a clusterSecret'];
+  if (typeof allowUnauthenticated !== 'boolean') return ['an allowUnauthenticated that is neither true nor false'];
+  return isLoopback(settings.host) ? [] : exposures(settings);
+}
+
+function exposures({ host, clusterSecret, tls, allowUnauthenticated }: TransportSettings): string[] {
+  if (clusterSecret === undefined) {
+    if (allowUnauthenticated || verifiesDiallers(tls)) return [];
+    const choices = "set clusterSecret, or mutual tls with a ca, or host: '127.0.0.1'";
+    const rolling = 'A running cluster also needs allowUnauthenticated until all have it';
+    return [`host = ${host}, where anyone could act as a member: ${choices}.\n${makeSecret}. ${rolling}`];
+  }
+  if (withoutLineEnds(clusterSecret).length >= minSecretLength) return [];
+  const rolling = 'A running cluster also needs the old one in previousClusterSecrets until all have it';
+  return [`a clusterSecret of fewer than ${minSecretLength} characters on host = ${host}.\n${makeSecret}. ${rolling}`];
+}
+
+/** Throws `RAFT_INVALID_CONFIG` if the secret would leave the traffic of `carrier` readable. */
+export function requireEncryption(carrier: Carrier, settings: TransportSettings): void {
+  if (!isKeyed(settings) || carrier.encryptsWithKey === true) return;
+  const next = 'Make its dial use the argument key, and set encryptsWithKey: see docs/guides/own-parts.md#a-transport';
+  throw new RaftError('RAFT_INVALID_CONFIG', `the transport's carrier cannot encrypt with clusterSecret. ${next}`);
+}
