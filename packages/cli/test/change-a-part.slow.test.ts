@@ -84,17 +84,28 @@ it.for(hosts)(
   },
 );
 
-it.for(hosts)('%s: the transport, the secret and TLS change while all are stopped', slowly, async (host) => {
+it.for(hosts)('%s: the transport and TLS change while all are stopped', slowly, async (host) => {
   const cluster = await withData(host);
   await restartAll(cluster, () => ({ transport: { type: 'tcp' } }));
-  for (const cluster_secret of ['the first secret of all', 'the second secret of all']) {
-    await restartAll(cluster, () => ({ security: { cluster_secret } }));
-  }
+  await restartAll(cluster, () => ({ security: { cluster_secret: 'the first secret of all' } }));
   await restartAll(cluster, (id) => ({ security: cluster.tlsOf(id) }));
   await restartAll(cluster, (id) => {
     if (host === 'joinCluster') rmSync(join(cluster.members[id].dir, 'member.json'));
     return { security: {} };
   });
+});
+
+it.for(hosts)('%s: a secret is added, and then changed, member by member', slowly, async (host) => {
+  const cluster = await withData(host);
+  const [first, second] = ['the first secret of all', 'the second secret of all'];
+  for (const [step, security] of [
+    { cluster_secret: first, allow_unauthenticated: true },
+    { cluster_secret: first },
+    { cluster_secret: second, previous_cluster_secrets: [first] },
+    { cluster_secret: second },
+  ].entries()) {
+    await roll(cluster, `step-${step}`, () => ({ security }));
+  }
 });
 
 it.for([

@@ -5,6 +5,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { issueClientCertificate, renewCertificate } from '@raft/security';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { parse } from 'yaml';
 import { type Credential, Holder, patiently, startBystander } from './support/holders.js';
 import { type Member, SecuredCluster } from './support/secured-cluster.js';
 
@@ -174,12 +175,17 @@ describe.each(['grpc', 'tcp'])('%s', (transport) => {
   once('the secret is changed, while a member keeps the old one', async () => {
     const [n1, n2, n3] = cluster.members;
     const security = { cluster_secret: randomBytes(32).toString('base64') };
-    expect(guide).toContain(
-      '[Change the secret](operations.md#change-the-transport-or-the-secret), which stops all members',
-    );
-    // No client is served while all members are stopped.
+    expect(guide).toContain('[Change the secret](#change-the-secret). The old one works until');
+    // It would lose its connection at each restart.
     await bystander.close();
-    await cluster.restart(cluster.members, security, [n1, n2]);
+    const { cluster_secret: leaked } = parse(cluster.read('n3/node.yaml')).consensus.security;
+    for (const previous_cluster_secrets of [[leaked], []]) {
+      for (const member of [n1, n2]) {
+        await cluster.restart([member], { ...security, previous_cluster_secrets });
+        if (previous_cluster_secrets.length > 0) await cluster.run('raft wait');
+      }
+    }
+    await cluster.restart([n3], {});
     await cluster.acceptsWrites();
     // Without a leader since its start, n3 serves no reads, so its log is asked instead.
     const onN3 = (path: string, body?: object) =>

@@ -41,8 +41,7 @@ it('a member with its own store does not start empty after a recovery', async ()
 
 it.each([
   [{}, []],
-  [{ secret: 'a secret that is long enough' }, ['security.cluster_secret does not protect']],
-  [{ config: { bind_addr: '127.0.0.1' } }, ['bind_addr has no effect']],
+  [{ config: { bind_addr: '127.0.0.2' } }, ['bind_addr has no effect']],
 ])('joinCluster with parts of its own and %j prints %j', async (options, expected) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => write.mockRestore());
@@ -51,4 +50,10 @@ it.each([
   await using _ = await joinCluster({ id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), ...parts, ...options });
   const printed = write.mock.calls.map(([line]) => String(line)).filter((line) => line.includes('given in code'));
   expect(printed).toEqual(expected.map((text) => expect.stringContaining(text)));
+});
+
+it('joinCluster does not start with a secret that its own transport lacks', async () => {
+  const parts = { thread: false, transport: tcpTransport({ host: '127.0.0.1', port: 0 }) };
+  const options = { id: 'a', peers: 'a=127.0.0.1:1', dir: newFolder(), secret: 'a secret that is long enough' };
+  await expect(joinCluster({ ...options, ...parts })).rejects.toThrow('security.cluster_secret must be left out');
 });

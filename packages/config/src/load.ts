@@ -5,13 +5,13 @@ import { type ConfigProblem, maxProblems } from './problems.js';
 import { describeFinding } from './rules/describe.js';
 import { unreadableFiles } from './rules/files.js';
 import { maskedSecrets } from './rules/masked.js';
-import { validate } from './rules/validate.js';
+import { type ValidateOptions, validate } from './rules/validate.js';
 import type { Config, ResolvedConfig } from './schema/config.js';
 import { withPeerIds } from './sources/addresses.js';
+import { withBindDefault } from './sources/bind-default.js';
 import { environmentLayer, reportNearMisses } from './sources/environment.js';
 import type { Environment } from './sources/expand.js';
 import { fileSource, objectSource } from './sources/file.js';
-import { withIpv6Default } from './sources/ipv6-default.js';
 import type { Finding, Report } from './sources/layer.js';
 import { merged } from './sources/merge.js';
 import { Normalizer } from './sources/normalize.js';
@@ -22,7 +22,7 @@ import { printableFile } from './values/secret.js';
 /** A file, or keys in code. Any of the sources, or the environment, may supply the `node_id`. */
 export type ConfigSource = string | URL | Partial<Config>;
 
-export interface LoadOptions {
+export interface LoadOptions extends ValidateOptions {
   /** The variables for `${NAME}` and `RAFT_…`. Default: `process.env`. */
   readonly env?: Environment;
   /** Reject a missing file, as `advanced.require_config` does. Default false: the environment may be enough. */
@@ -31,8 +31,6 @@ export interface LoadOptions {
   readonly sections?: SectionTypes;
   /** Check that certificate files can be read, and report those that cannot as notes or as errors. Default: no check. */
   readonly checkFiles?: 'note' | 'error';
-  /** The node gets its `discovery` in code, so the keys that need a registry need no `discovery.type`. Default false. */
-  readonly hasOwnDiscovery?: boolean;
 }
 
 export interface LoadedConfig {
@@ -75,7 +73,7 @@ export async function readConfig(
   const { given, ...read } = await readSources(isList(source) ? source : [source], options, (one) =>
     findings.push(one),
   );
-  const { config, ...checked } = validate(given, findings.filter(isError), options.hasOwnDiscovery);
+  const { config, ...checked } = validate(given, findings.filter(isError), options);
   for (const found of maskedSecrets(config, given)) findings.push({ ...found, severity: masked });
   if (options.checkFiles !== undefined) {
     for (const found of await unreadableFiles(config, given)) findings.push({ ...found, severity: options.checkFiles });
@@ -112,7 +110,7 @@ async function readSources(
   const sectionValues = readSections(sources, sections, context);
   reportNearMisses(env, context.usedVariables, report);
   const named = withMetricsPrefix(withPeerIds(merged(layers), report));
-  const given = await withSecretFiles(withIpv6Default(named), report);
+  const given = await withSecretFiles(withBindDefault(named), report);
   return {
     given,
     files: found.flatMap(({ file }) => file ?? []),

@@ -12,7 +12,11 @@ it.each<[string, Omit<Config, 'node_id'>]>([
   ['storage.type is boltdb, but should be lmdb', { storage: { type: 'boltdb' } }],
   ['storage.type is pebble, but should be rocksdb', { storage: { type: 'pebble' } }],
   ['security.skip_verify is true, but should be false', { security: { skip_verify: true } }],
-  ['security.cluster_secret should have 16 characters or more', { security: { cluster_secret: 'hunter2' } }],
+  ['security.allow_unauthenticated is true, but should', { security: { allow_unauthenticated: true } }],
+  [
+    'security.previous_cluster_secrets should be removed',
+    { security: { cluster_secret: 'new', previous_cluster_secrets: ['old'] } },
+  ],
   ['security.enable_tls is false, but should be true', { security: { cert_file: 'a.crt' } }],
   ['security.enable_encryption is false, but should', { security: { encryption_key: 'ab'.repeat(32) } }],
   ['admin_api.enable_auth is false, but should be true', { admin_api: { api_key: 'x' } }],

@@ -62,7 +62,13 @@ it.each<Omit<Config, 'node_id'>>([
   { security: { cluster_secret: 'short' } },
   { advanced: { max_memory_usage: '64MiB' } },
 ])('a valid configuration is accepted by every part of a node: %j', async (settings) => {
-  const config: Config = { node_id: 'a', transport: { type: 'tcp' }, storage: { type: 'memory' }, ...settings };
+  const config: Config = {
+    node_id: 'a',
+    bind_addr: '127.0.0.1',
+    transport: { type: 'tcp' },
+    storage: { type: 'memory' },
+    ...settings,
+  };
   const node = await createNode(config, { env: besideOthers, stateMachine: new Sum() });
   expect(node.state).toBe('created');
 });

@@ -15,6 +15,7 @@ import { keyPaths } from '../src/schema/catalog.js';
 import { certificateFiles, listFile } from './support/certificates.js';
 
 const secret = 'a secret that is long enough';
+const host = '127.0.0.1';
 const base = {
   node_id: 'a',
   peers: [{ id: 'a', address: 'memory', port: 1 }],
@@ -38,6 +39,11 @@ async function nodeWith(settings, parts = {}) {
 }
 
 const warnedOf = async (settings, parts = {}) => (await nodeWith(settings, parts)).warned();
+const refusedOf = (settings, parts = {}) =>
+  nodeWith(settings, parts).then(
+    () => [],
+    ({ details }) => details.problems.map(({ path }) => path),
+  );
 const nested = (key, value) => key.split('.').reduceRight((inner, name) => ({ [name]: inner }), value);
 const discovery = Object.fromEntries(
   ['start', 'stop', 'register', 'unregister', 'getNodes', 'watch'].map((name) => [name, async () => []]),
@@ -45,7 +51,7 @@ const discovery = Object.fromEntries(
 
 describe('a key beside a part that is given in code', () => {
   it.each([
-    ['security.cluster_secret', secret],
+    ['security.allow_unauthenticated', true],
     ['bind_addr', '127.0.0.1'],
     ['bind_port', 1],
     ['advertise_addr', 'memory'],
@@ -65,52 +71,67 @@ describe('a key beside a part that is given in code', () => {
   });
 
   it('is known for the whole group of the transport', async () => {
-    const known = Object.keys(transportValues(tcpTransport(), (await nodeWith({})).node.config));
+    const known = Object.keys(transportValues(tcpTransport({ host }), (await nodeWith({})).node.config));
     expect(keyPaths.filter((key) => key.startsWith('transport.') && !known.includes(key))).toEqual([]);
   });
 
   it('causes no warning at its default, or if the node applies it', async () => {
     const settings = { storage: { type: 'sqlite', max_batch_size: 7 }, discovery: { auto_join: false } };
     expect(await warnedOf(settings, { discovery })).toEqual([]);
-    expect(await warnedOf({}, { transport: tcpTransport({ timeoutMs: 5 }) })).toEqual([]);
+    expect(await warnedOf({}, { transport: tcpTransport({ host, timeoutMs: 5 }) })).toEqual([]);
   });
 
   it.each([tcpTransport, grpcTransport])('causes no warning if the transport has it: %o', async (create) => {
     const settings = { security: { cluster_secret: secret }, transport: { timeout: '3s' } };
     expect(await warnedOf(settings, { transport: create({ clusterSecret: secret, timeoutMs: 3_000 }) })).toEqual([]);
-    expect(await warnedOf(settings, { transport: create() })).toEqual(['security.cluster_secret', 'transport.timeout']);
+    expect(await warnedOf(settings, { transport: create({ clusterSecret: secret }) })).toEqual(['transport.timeout']);
   });
 
-  it('names each part of TLS that the transport lacks', { tags: ['variant'] }, async () => {
+  it('is no cause for a warning that the default of bind_addr follows the own address', async () => {
+    expect(await warnedOf({ peers: [{ id: 'a', address: host, port: 1 }] })).toEqual([]);
+  });
+
+  it('is an error if it is a secret that the transport does not use', async () => {
+    const security = { cluster_secret: secret };
+    for (const options of [undefined, { host }, { clusterSecret: `not ${secret}` }]) {
+      const parts = options && { transport: tcpTransport(options) };
+      expect(await refusedOf({ security }, parts)).toEqual(['security.cluster_secret']);
+    }
+    const changing = { security: { ...security, previous_cluster_secrets: ['old'] } };
+    const transport = tcpTransport({ clusterSecret: secret });
+    expect(await refusedOf(changing, { transport })).toEqual(['security.previous_cluster_secrets']);
+  });
+
+  it('is an error for each part of TLS that the transport lacks', { tags: ['variant'] }, async () => {
     const files = await certificateFiles('a');
     const security = { ...files, enable_mtls: true, crl_file: await listFile(), min_tls_version: 'TLSv1.3' };
-    const warnedWith = (tls, crlFile) => {
+    const refusedWith = (tls, crlFile) => {
       const { cert_file: certFile, key_file: keyFile, ca_file: caFile } = files;
       const credentials = tlsFiles({ certFile, keyFile, caFile, crlFile, checkIntervalMs: 0 });
-      return warnedOf({ security }, { transport: tcpTransport({ tls: { credentials, ...tls } }) });
+      return refusedOf({ security }, { transport: tcpTransport({ host, tls: { credentials, ...tls } }) });
     };
     const all = ['security.enable_mtls', 'security.min_tls_version', 'security.crl_file'];
-    expect(await warnedOf({ security })).toEqual(all);
-    expect(await warnedWith({ mutual: false })).toEqual(all);
-    expect(await warnedWith({ skipVerify: true })).toEqual(all);
-    expect(await warnedWith({ minVersion: 'TLSv1.3' }, security.crl_file)).toEqual([]);
+    expect(await refusedOf({ security })).toEqual(all);
+    expect(await refusedWith({ mutual: false })).toEqual(all);
+    expect(await refusedWith({ skipVerify: true })).toEqual(all);
+    expect(await refusedWith({ minVersion: 'TLSv1.3' }, security.crl_file)).toEqual([]);
   });
 
-  it('is a warning of the process if no log would show that a protection is missing', async () => {
+  it('is a warning of the process if there is no log', async () => {
     const warnings = collectWarnings();
-    const security = { cluster_secret: secret };
-    await nodeWith({ security }, { logger: undefined });
-    await nodeWith({ security, bind_port: 1, observability: { logging: { level: 'error' } } });
-    expect(warnings).toEqual(Array(2).fill(expect.stringContaining('cluster_secret does not protect')));
+    await nodeWith({ bind_port: 1 }, { logger: undefined });
+    expect(warnings).toEqual([expect.stringContaining('bind_port has no effect')]);
   });
 
-  it('causes one warning when a reload finds it', async () => {
+  it('causes one warning when a reload finds it, and a secret is rejected', async () => {
     const settings = {};
     const { node, warned, lines } = await nodeWith(settings);
+    settings.bind_port = 1;
+    await node.reload();
+    await node.reload();
+    expect(warned()).toEqual(['bind_port']);
     settings.security = { cluster_secret: secret };
-    await node.reload();
-    await node.reload();
-    expect(warned()).toEqual(['security.cluster_secret']);
+    await expect(node.reload()).rejects.toThrow('security.cluster_secret must be left out');
     expect(JSON.stringify(lines)).not.toContain(secret);
   });
 
@@ -126,14 +147,17 @@ describe('a key beside a part that is given in code', () => {
   });
 
   it("keeps a limit of the transport's circuit breaker whose key is not set", async () => {
-    const transport = tcpTransport({ circuitBreaker: { circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 1_000 } });
+    const transport = tcpTransport({
+      host,
+      circuitBreaker: { circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 1_000 },
+    });
     const change = vi.spyOn(transport, 'changeCircuitBreaker');
     await (await nodeWith({ resilience: { circuit_breaker_timeout: '7s' } }, { transport })).node.reload();
     expect(change).toHaveBeenCalledWith({ circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 7_000 });
   });
 
   it('resets a limit whose key a reload removes before the start', async () => {
-    const transport = tcpTransport({ circuitBreaker: { circuitBreakerThreshold: 9 } });
+    const transport = tcpTransport({ host, circuitBreaker: { circuitBreakerThreshold: 9 } });
     const change = vi.spyOn(transport, 'changeCircuitBreaker');
     const settings = { resilience: { circuit_breaker_threshold: 9 } };
     const { node } = await nodeWith(settings, { transport });

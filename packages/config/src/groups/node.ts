@@ -16,7 +16,7 @@ export const nodeKeys = {
   node_id: requiredKey('The name of this node: unique in the cluster, and the same at every start.', id),
   cluster_id: key('The name of the cluster. Nodes of other clusters are rejected.', text(), 'default'),
   bind_addr: key(
-    'The address to listen on for other nodes; `0.0.0.0` is every IPv4 address, and `::` adds IPv6. If `peers` and `advertise_addr` have only IPv6 addresses, the default is `::`.',
+    "The address to listen on for other nodes; `0.0.0.0` is every IPv4 address, and `::` adds IPv6. If the node's own address is on loopback, that is the default. If `peers` and `advertise_addr` have only IPv6 addresses, the default is `::`.",
     address(),
     '0.0.0.0',
   ),

@@ -15,7 +15,11 @@ const peerName = () =>
   );
 
 export const security = group('Peer authentication, and encryption in transit and at rest.', {
-  enable_tls: key('Encrypt traffic between nodes.', flag(), false),
+  enable_tls: key(
+    'Encrypt traffic between nodes with certificates. Without `enable_mtls`, this authenticates no node that connects.',
+    flag(),
+    false,
+  ),
   cert_file: optionalKey(
     "This node's certificate and any intermediates, as PEM or DER. Replace the file, and the node uses the new one at once.",
     path(),
@@ -50,10 +54,22 @@ export const security = group('Peer authentication, and encryption in transit an
   ...tlsPolicyKeys('between nodes'),
   skip_verify: key('Accept any certificate: encryption without authentication. For tests.', flag(), false),
   cluster_secret: optionalKey(
-    'A shared secret with which nodes authenticate each other. It encrypts nothing. For networks without TLS.',
+    'A random secret that all members share. It keeps other nodes out, and encrypts the traffic between members unless certificates do. Beyond loopback, it needs 16 characters or more.',
     secret(),
   ),
   cluster_secret_file: secretFileKey('cluster_secret'),
+  previous_cluster_secrets: key(
+    'Secrets that other members may still have while you [change the secret](../guides/security.md#change-the-secret). A text without brackets, or a file, is one secret.',
+    // A part of a secret that was split at its commas would be a weak secret of its own.
+    { ...list(secret()), isUnsplit: true as const },
+    [],
+  ),
+  previous_cluster_secrets_file: secretFileKey('previous_cluster_secrets'),
+  allow_unauthenticated: key(
+    'Also connect to nodes that have no secret, in plain text. Beyond loopback, a node needs `cluster_secret`, `enable_mtls` or this exception.',
+    flag(),
+    false,
+  ),
   enable_encryption: key('Encrypt data at rest.', flag(), false),
   encryption_key: optionalKey('The encryption key.', encryptionKey()),
   encryption_key_file: secretFileKey('encryption_key'),

@@ -1,6 +1,6 @@
 import { catalogKey, isLive, keyPaths } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import { keysIn } from '../sources/secret-files.js';
+import { itemsIn } from '../sources/secret-files.js';
 import { Secret } from '../values/secret.js';
 import { valueIn, withValues } from './changes.js';
 
@@ -44,7 +44,9 @@ function secretAt(config: ResolvedConfig, key: string): FiledSecret[] {
   // The loader has set the secret from its file.
   const value = valueIn(config, key) as Secret | Secret[];
   if (Array.isArray(value)) {
-    return [{ key, fileKey, file, holds: (text) => keysIn(text).join() === value.map((one) => one.reveal()).join() }];
+    return [
+      { key, fileKey, file, holds: (text) => itemsIn(key, text).join() === value.map((one) => one.reveal()).join() },
+    ];
   }
   const replace = (before: ResolvedConfig, text: string) => withValues(before, new Map([[key, new Secret(text)]]));
   return [{ key, fileKey, file, holds: (text) => text === value.reveal(), ...(isLive(key) && { replace }) }];

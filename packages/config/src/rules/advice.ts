@@ -1,8 +1,7 @@
 import { storageAliases } from '../groups/storage.js';
 import { defaultTlsVersion } from '../groups/tls-policy.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import { isLoopback, isUndialable } from '../values/address.js';
-import { isMasked } from '../values/secret.js';
+import { isUndialable } from '../values/address.js';
 import type { Rule } from './rule.js';
 
 const hostOf = (url = ''): string | undefined => (URL.canParse(url) ? new URL(url).hostname : undefined);
@@ -50,15 +49,14 @@ export const advice: readonly Rule[] = [
     holds: ({ security }) => !security.skip_verify,
   },
   {
-    key: 'security.enable_mtls',
-    must: 'be true with `security.enable_tls`, unless `security.cluster_secret` is set: anyone can impersonate a node',
-    holds: ({ security }) => !security.enable_tls || security.enable_mtls || security.cluster_secret !== undefined,
+    key: 'security.allow_unauthenticated',
+    must: 'be false once every member has the secret: anyone who reaches the port can read and change the data',
+    holds: ({ security }) => !security.allow_unauthenticated,
   },
   {
-    key: 'security.cluster_secret',
-    must: 'have 16 characters or more: a shorter one can be brute-forced from one recorded handshake',
-    holds: ({ security: { cluster_secret: secret } }) =>
-      secret === undefined || isMasked(secret) || secret.reveal().length >= 16,
+    key: 'security.previous_cluster_secrets',
+    must: 'be removed once every member has the new secret: whoever has a previous one can still act as a member',
+    holds: ({ security }) => security.previous_cluster_secrets.length === 0,
   },
   {
     key: 'security.enable_tls',
@@ -105,15 +103,3 @@ export const advice: readonly Rule[] = [
       admin_api.enable_auth || (admin_api.api_key === undefined && admin_api.tokens.length === 0),
   },
 ];
-
-/** Logged when a node starts. It is not in `advice`, because the defaults break it. */
-export const openPeerPort: Rule = {
-  key: 'bind_addr',
-  must: 'be a loopback address, or set security.enable_mtls or security.cluster_secret: the peer port has no TLS and no authentication, so anyone who can reach it can read and change the data',
-  holds: ({ bind_addr, transport, security }) =>
-    isLoopback(bind_addr) ||
-    transport.type === 'memory' ||
-    security.enable_tls ||
-    security.enable_mtls ||
-    security.cluster_secret !== undefined,
-};

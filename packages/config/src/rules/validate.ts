@@ -7,12 +7,13 @@ import { advice } from './advice.js';
 import { clusterRules } from './cluster.js';
 import { brokenRule, unknownKey, wrongValue } from './describe.js';
 import { type Fault, faultsIn, without } from './faults.js';
+import { peerPortRules, secretRules } from './peer-port.js';
 import { protectionRules } from './protection.js';
 import { raftRules } from './raft.js';
 import { keysIn, type Rule } from './rule.js';
 
 /** The rules between keys. */
-export const rules: readonly Rule[] = [...clusterRules, ...raftRules, ...protectionRules];
+export const rules: readonly Rule[] = [...clusterRules, ...raftRules, ...protectionRules, ...secretRules];
 
 /** The rules that are left to check, given whether the node is known to have a registry. */
 export const rulesFor = (hasRegistry: boolean): readonly Rule[] =>
@@ -20,6 +21,13 @@ export const rulesFor = (hasRegistry: boolean): readonly Rule[] =>
 
 /** A configuration is parsed too rarely to repay the code that zod would generate for it. */
 const once = { jitless: true };
+
+export interface ValidateOptions {
+  /** The node gets its `discovery` in code, so the keys that need a registry need no `discovery.type`. Default false. */
+  readonly hasOwnDiscovery?: boolean;
+  /** Reject a members' port that would be open to anyone, as `createNode` does. Default false. */
+  readonly checkPeerPort?: boolean;
+}
 
 export interface Validation {
   /** With every default. Keys with problems count as unset. */
@@ -29,7 +37,8 @@ export interface Validation {
 }
 
 /** Finds all problems at once, except those that only follow from the `earlier` ones. */
-export function validate(given: Layer, earlier: readonly Finding[], hasOwnDiscovery = false): Validation {
+export function validate(given: Layer, earlier: readonly Finding[], options: ValidateOptions = {}): Validation {
+  const { hasOwnDiscovery = false, checkPeerPort = false } = options;
   const result = configSchema.safeParse(given.values, once);
   const earlierKeys = new Set(earlier.map(({ path }) => pathText(keyOf(path))));
   const all = faultsIn(result.error?.issues ?? []);
@@ -44,7 +53,11 @@ export function validate(given: Layer, earlier: readonly Finding[], hasOwnDiscov
     config,
     problems: [
       ...faults.slice(0, maxProblems + 1).map((fault) => described(fault, given)),
-      ...brokenIn(config, rulesFor(hasOwnDiscovery).filter(isReliable), given),
+      ...brokenIn(
+        config,
+        [...rulesFor(hasOwnDiscovery), ...(checkPeerPort ? peerPortRules : [])].filter(isReliable),
+        given,
+      ),
     ],
     warnings: brokenIn(config, advice.filter(isReliable), given, 'should'),
   };

@@ -24,6 +24,8 @@ export interface ValueType<S extends z.ZodType = z.ZodType> {
   readonly choices?: readonly string[];
   /** The type of a list's items, unless they are objects. */
   readonly item?: Omit<ValueType, 'schema'>;
+  /** A list whose items may contain commas and white space, so that a text or a file is one item. */
+  readonly isUnsplit?: true;
   /** How a value is written in a file. */
   format(value: z.output<S>): string;
 }

@@ -53,11 +53,10 @@ export function doubtsAboutText(text: string, { secret }: KeyInfo['type'], isFro
   return undefined;
 }
 
-export function lineEndDoubt(key: string): Doubt {
-  const when = key === 'cluster_id' ? 'if the cluster was started with' : 'on a new node that joins nodes of';
+export function lineEndDoubt(): Doubt {
   return {
     found: 'comes from a variable whose line end is ignored',
-    must: `be written "\${NAME}\\n" ${when} version 0.1.0, which keeps the line end`,
+    must: `be written "\${NAME}\\n" if the cluster was started with version 0.1.0, which keeps the line end`,
     severity: 'note',
   };
 }

@@ -24,8 +24,8 @@ export interface Context {
   readonly usedVariables: Set<string>;
 }
 
-/** All nodes must agree on these, so a line end that a file spells out is kept. */
-const sharedKeys: ReadonlySet<string> = new Set(['cluster_id', 'security.cluster_secret']);
+/** A store is bound to it, so a line end that a file spells out is kept. */
+const clusterKey = 'cluster_id';
 /** It names where the data are, so a line end stays part of it: without one, the node would start empty. */
 const schemaKey = 'storage.postgres.schema';
 
@@ -82,7 +82,7 @@ export class Normalizer {
     const fromVariable = (value: string | undefined): string | undefined => {
       const key = pathText(path);
       const bare = value === undefined || key === schemaKey ? value : withoutLineEnds(value);
-      if (bare !== value && sharedKeys.has(key) && !isSpelledOut) this.#doubt(path, lineEndDoubt(key));
+      if (bare !== value && key === clusterKey && !isSpelledOut) this.#doubt(path, lineEndDoubt());
       return bare;
     };
     if (kind === 'variable') return this.#text(fromVariable(text) ?? '', type, path, kind);
@@ -103,7 +103,7 @@ export class Normalizer {
       if (kind !== 'code') this.#doubt(path, unitDoubt(value, catalogKey(pathText(path))));
       return value === text && type.form !== 'text' ? (given ?? value) : value;
     }
-    const value = sharedKeys.has(pathText(path)) || pathText(path) === schemaKey ? text : withoutLineEnds(text);
+    const value = [clusterKey, schemaKey].includes(pathText(path)) ? text : withoutLineEnds(text);
     this.#doubt(path, doubtsAboutText(value, type, kind === 'variable'));
     return type.name === 'path'
       ? resolvedPath(value, this.#context.environment, (doubt) => this.#doubt(path, doubt))
@@ -133,6 +133,7 @@ export class Normalizer {
 
   /** Items separated by commas or lines, or a list in JSON or in YAML's brackets. */
   #listInText(text: string, type: Type, path: Path, kind: TextKind): unknown {
+    if (type.isUnsplit && !/^\[.*\]$/s.test(text)) return this.#list(text === '' ? [] : [text], type, path, kind);
     // `[::1]:53` is an address.
     if (!text.startsWith('[') || /^\[[\da-f:.]+\]:\d/i.test(text)) {
       const items = text.split(/[,\n]/).map((item) => item.trim());

@@ -15,8 +15,9 @@ export function secretTwin(parent: Path, name: string): string | undefined {
   return secret === name ? name + suffix : secret;
 }
 
-/** The keys in the file of a list. */
-export function keysIn(text: string): string[] {
+/** The items in the file of the list `key`. */
+export function itemsIn(key: string, text: string): string[] {
+  if (catalogKey(key)?.type.isUnsplit) return [text];
   const keys = text.split(/[\s,]+/);
   if (keys.length > limits.keys) throw limitError('keys', null);
   return keys;
@@ -48,7 +49,7 @@ export async function withSecretFiles(
       characters += text.length;
       if (characters > limits.bytes) throw new TextError('is too large', 'keep all secrets within the limit of 1MiB');
       files.add(file);
-      return catalogKey(pathText(secretPath))?.type.form === 'list' ? keysIn(text) : text;
+      return catalogKey(pathText(secretPath))?.type.form === 'list' ? itemsIn(pathText(secretPath), text) : text;
     } catch (error) {
       if (!(error instanceof TextError)) throw error;
       const found = `is ${printablePath(file)}, which ${error.found}`;

@@ -51,6 +51,17 @@ export const security: Observations<SecurityConfig> = {
     ['transport.clusterSecret', 'known to every node'],
     ['transport-tcp/test/effects.test.ts', 'nodes connect only to nodes with the same clusterSecret'],
   ),
+  previous_cluster_secrets_file: readsSecret,
+  previous_cluster_secrets: handedOn(
+    { security: { cluster_secret: 'known to every node', previous_cluster_secrets: ['known before'] } },
+    ['transport.previousClusterSecrets', ['known before']],
+    ['../tooling/vitest/cluster-secret.ts', 'a secret is changed node by node'],
+  ),
+  allow_unauthenticated: handedOn(
+    { security: { allow_unauthenticated: true } },
+    ['transport.allowUnauthenticated', true],
+    ['../tooling/vitest/cluster-secret.ts', 'a secret is added node by node'],
+  ),
   enable_encryption: encrypted,
   encryption_key_file: readsSecret,
   encryption_key: encrypted,

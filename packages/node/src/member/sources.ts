@@ -59,27 +59,16 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
     const own = { id: node_id, address: '127.0.0.1', port: 7_000 };
     return [{ node_id, bind_addr: own.address, peers: [own], transport: { type: 'memory' } }, ...sources];
   }
-  // If this member's address in `peers` is a loopback address, listen only there, so that a local cluster is not
-  // exposed to the network.
-  const own = read.peers.find((peer) => peer.id === node_id);
-  return own !== undefined && /^(127\.[\d.]+|::1|localhost)$/.test(own.address)
-    ? [{ node_id, bind_addr: own.address }, ...sources]
-    : sources;
+  return sources;
 }
 
 function givenSources(settings: MemberSettings): ConfigSource[] {
   return settings.config === undefined ? [baseOf(settings)] : [baseOf(settings), settings.config as ConfigSource];
 }
 
-/** The values, by key, that `sourcesOf` sets for the configured store and transport without being asked. */
-export async function presetsOf(settings: MemberSettings): Promise<Record<string, unknown>> {
-  const { config: given } = await loadConfig(givenSources(settings), loadOptionsOf(settings));
-  const { bind_addr } = await configOf(settings);
-  return {
-    'storage.path': settings.dir,
-    'storage.postgres.lock_timeout': briefLockWaitMs,
-    ...(bind_addr !== given.bind_addr && { bind_addr }),
-  };
+/** The values, by key, that `sourcesOf` sets for the configured store without being asked. */
+export function presetsOf({ dir }: MemberSettings): Record<string, unknown> {
+  return { 'storage.path': dir, 'storage.postgres.lock_timeout': briefLockWaitMs };
 }
 
 /** The configuration that the member would run with. */

@@ -40,8 +40,7 @@ export async function startMember(
   const combined = machine.stateMachine instanceof MapWithMachines ? machine.stateMachine : undefined;
   const { bootstrapExpect } = settings;
   const founding = parts.discovery && bootstrapExpect !== undefined && { bootstrapExpect };
-  const presets = parts.storage || parts.transport ? await presetsOf(settings) : {};
-  const options = { presets, ...others, ...machine, ...founding };
+  const options = { presets: presetsOf(settings), ...others, ...machine, ...founding };
   const { node, guard, warn, start } = await createMember(sources, options, settings);
   await orFail(node, () => beforeStart(node));
   await start();

@@ -5,7 +5,7 @@ import type { ResolvedConfig } from '../../schema/config.js';
 import { isSet, valueIn } from '../changes.js';
 import { joiningNames } from '../option-names.js';
 import { circuitKeys } from '../resilience.js';
-import { transportProtections, transportValues } from './transport-keys.js';
+import { transportValues } from './transport-keys.js';
 
 /** The parts that replace configured ones. */
 export interface GivenParts {
@@ -19,8 +19,6 @@ export interface GivenParts {
 export interface UnusedKey {
   readonly key: string;
   readonly part: keyof GivenParts;
-  /** `unprotected`: the key promises a protection that the part may lack. `superseded`: the part has its own. */
-  readonly kind: 'ignored' | 'unprotected' | 'superseded';
 }
 
 const keysLike = (pattern: RegExp): string[] => keyPaths.filter((key) => pattern.test(key));
@@ -53,15 +51,9 @@ function discoveryKeys(): string[] {
 /** The keys that differ from their defaults, and configure only what `given` replaces. */
 export function unusedKeys(config: ResolvedConfig, given: GivenParts): UnusedKey[] {
   const { storage, transport, discovery, logger } = given;
-  const ignored = (part: UnusedKey['part'], keys: readonly string[]): UnusedKey[] =>
-    keys.map((key) => ({ key, part, kind: 'ignored' }));
+  const ignored = (part: UnusedKey['part'], keys: readonly string[]): UnusedKey[] => keys.map((key) => ({ key, part }));
   const found: UnusedKey[] = [];
-  if (transport) {
-    for (const [key, hasOwn] of Object.entries(transportProtections(transport, config))) {
-      found.push({ key, part: 'transport', kind: hasOwn ? 'superseded' : 'unprotected' });
-    }
-    found.push(...ignored('transport', transportKeys(transport, config, given)));
-  }
+  if (transport) found.push(...ignored('transport', transportKeys(transport, config, given)));
   if (storage) found.push(...ignored('storage', storageKeys(storage, config)));
   if (discovery) found.push(...ignored('discovery', discoveryKeys()));
   if (logger && !config.observability.logging.enable_structured) {

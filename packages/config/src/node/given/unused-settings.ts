@@ -35,22 +35,13 @@ export class UnusedSettings {
   review(config: ResolvedConfig): void {
     const found = unusedKeys(config, this.#given).filter(({ key }) => this.#presets[key] !== valueIn(config, key));
     for (const one of found) {
-      if (!this.#reported.some(({ key, kind }) => key === one.key && kind === one.kind)) this.#tell(one);
+      if (!this.#reported.some(({ key }) => key === one.key)) this.#tell(one);
     }
     this.#reported = found;
   }
 
-  #tell({ key, part, kind }: UnusedKey): void {
-    const which = `the ${part} that is given in code`;
-    if (kind === 'superseded') {
-      this.#audience.logger.info({ key }, `${which} uses its own protection in place of ${key}`);
-    } else if (kind === 'unprotected') {
-      const risk = 'Unless it has that protection itself, others may be able to read and change the data';
-      const next = `Protect the ${part} where it is created, then remove the setting: see ${guide}`;
-      warn(this.#audience, key, `${key} does not protect ${which}. ${risk}. ${next}`, true);
-    } else {
-      const next = `Configure the ${part} where it is created, and remove the setting: see ${guide}`;
-      warn(this.#audience, key, `${key} has no effect on ${which}. ${next}`);
-    }
+  #tell({ key, part }: UnusedKey): void {
+    const next = `Configure the ${part} where it is created, and remove the setting: see ${guide}`;
+    warn(this.#audience, key, `${key} has no effect on the ${part} that is given in code. ${next}`);
   }
 }

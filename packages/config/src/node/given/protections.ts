@@ -1,0 +1,44 @@
+import type { Transport } from '@raft/core';
+import { invalidConfig, type LoadedConfig } from '../../load.js';
+import { brokenIn } from '../../rules/validate.js';
+import type { ResolvedConfig } from '../../schema/config.js';
+import { isSet } from '../changes.js';
+import { settingsOf } from './transport-keys.js';
+
+const must =
+  'be left out, because it does not reach the transport that is given in code. Protect that transport where you create it, with clusterSecret or tls';
+
+/** Throws `RAFT_INVALID_CONFIG` if the configuration promises a protection that `transport` is not known to have. */
+export function requireProtections(transport: Transport, { config, files }: LoadedConfig): void {
+  const rules = Object.entries(protectionsOf(transport, config)).map(([key, hasIt]) => ({
+    key,
+    must,
+    holds: () => hasIt || !isSet(config, key),
+  }));
+  const problems = brokenIn(config, rules, {
+    originOf: () => ({ source: files.at(-1) ?? 'the configuration', line: null }),
+  });
+  if (problems.length > 0) throw invalidConfig(problems);
+}
+
+/** The keys that protect the configured transport, each with whether `transport` has that protection itself. */
+function protectionsOf(transport: Transport, { security }: ResolvedConfig): Record<string, boolean> {
+  const { tls, clusterSecret, previousClusterSecrets = [] } = settingsOf(transport);
+  const secrets = {
+    'security.cluster_secret': clusterSecret === security.cluster_secret?.reveal(),
+    'security.previous_cluster_secrets': security.previous_cluster_secrets.every((secret) =>
+      previousClusterSecrets.includes(secret.reveal()),
+    ),
+  };
+  if (!(security.enable_tls || security.enable_mtls)) return secrets;
+  const hasTls = tls !== undefined && (tls.skipVerify !== true || security.skip_verify);
+  return {
+    ...secrets,
+    'security.enable_tls': hasTls,
+    'security.enable_mtls': hasTls && tls.mutual !== false,
+    'security.peer_names': tls?.peerNames !== undefined,
+    'security.min_tls_version': tls?.minVersion === security.min_tls_version,
+    'security.cipher_suites': tls?.ciphers !== undefined,
+    'security.crl_file': Object(tls?.credentials).hasRevocationList === true,
+  };
+}
