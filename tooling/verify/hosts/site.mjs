@@ -9,6 +9,7 @@ import { Ledger } from './ledger.mjs';
 /**
  * @typedef {object} Plan
  * @property {string} checkout  Whose build runs on the hosts.
+ * @property {string} [lastRelease]  The built checkout of the last release, if a situation needs it.
  * @property {string} transport
  * @property {string} logs  The folder for each host's output.
  * @typedef {Worker<import('./application.mjs').Application>} Application
@@ -56,7 +57,7 @@ export class Site {
   }
 
   /** Starts the application on a host, now and at each `start`. @param {string} host @param {import('@raft/node').JoinOptions} options */
-  deployApplication(host, options) {
+  deployApplication(host, options, checkout = this.plan.checkout) {
     const log = this.#logOf(host);
     this.#launchers.set(host, () => {
       const settings = { execPath: 'nsenter', execArgv: this.network.nodeOn(host), env: this.#envOf(host), log };
@@ -65,7 +66,7 @@ export class Site {
       application.onNotice = (notice) =>
         this.ledger.record(host, /** @type {import('./ledger.mjs').Notice} */ (notice));
       this.applications.set(host, application);
-      void application.attempt('run', [this.plan.checkout, options]).then(({ error }) => {
+      void application.attempt('run', [checkout, options]).then(({ error }) => {
         if (error !== undefined && error.code !== 'EXITED') this.lines.push(`${host} has failed: ${error.message}`);
       });
       return application;

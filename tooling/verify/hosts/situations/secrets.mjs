@@ -1,0 +1,60 @@
+import { randomBytes } from 'node:crypto';
+import { dataOf } from '../deployments.mjs';
+
+/**
+ * What one rolling restart gives every member.
+ * @typedef {{ name: string, isOld?: true, security: import('@raft/config').Config['security'] & object }} Roll
+ */
+
+const [first, second] = [randomBytes(32).toString('base64'), randomBytes(32).toString('base64')];
+
+/** Starts a cluster as the first of `rolls` says, and then restarts it member by member for each other one. @param {Roll[]} rolls */
+function rolling(...rolls) {
+  return {
+    needsLastRelease: rolls.some(({ isOld }) => isOld),
+    /** @param {import('../site.mjs').Site} site */
+    async run(site) {
+      await site.addHosts();
+      const peers = site.members.map((host) => `${host}=${host}:7000`);
+      for (const [i, { name, isOld, security }] of rolls.entries()) {
+        const checkout = isOld ? site.plan.lastRelease : site.plan.checkout;
+        // The leader goes first, so that each roll has leaders of both kinds.
+        const { leader = '' } = i === 0 ? {} : await site.roles();
+        for (const id of site.members.toSorted((a, b) => Number(b === leader) - Number(a === leader))) {
+          if (i > 0) {
+            await site.applicationOn(id).attempt('stop', []);
+            await site.kill(id);
+            await site.resumes(`${id} is stopped`);
+          }
+          site.deployApplication(id, { id, peers, dir: dataOf(site, id), config: { security } }, checkout);
+          if (i > 0) await site.resumes(`${id} returns: ${name}`);
+        }
+        await site.resumes(`all members: ${name}`);
+      }
+    },
+  };
+}
+
+/** The release or the secret changes, and a majority serves throughout. @type {Record<string, import('./index.mjs').Situation>} */
+export const secrets = {
+  'first-secret': rolling(
+    { name: 'the last release, without a secret', isOld: true, security: {} },
+    { name: 'a secret and the exception', security: { cluster_secret: first, allow_unauthenticated: true } },
+    { name: 'the secret alone', security: { cluster_secret: first } },
+  ),
+  'short-secret': rolling(
+    { name: 'the last release, with a short secret', isOld: true, security: { cluster_secret: 'short' } },
+    { name: 'both secrets', security: { cluster_secret: first, previous_cluster_secrets: ['short'] } },
+    { name: 'the new secret alone', security: { cluster_secret: first } },
+  ),
+  'changed-secret': rolling(
+    { name: 'the old secret', security: { cluster_secret: first } },
+    { name: 'both secrets', security: { cluster_secret: second, previous_cluster_secrets: [first] } },
+    { name: 'the new secret alone', security: { cluster_secret: second } },
+  ),
+  'secret-rollback': rolling(
+    { name: 'the last release', isOld: true, security: { cluster_secret: first } },
+    { name: 'this build', security: { cluster_secret: first } },
+    { name: 'the last release again', isOld: true, security: { cluster_secret: first } },
+  ),
+};
