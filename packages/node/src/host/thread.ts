@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { clearInterval, setInterval } from 'node:timers';
+import { clearInterval, setInterval, setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { type Logger, RaftError, type StopOptions, TimeoutError } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
@@ -20,9 +20,13 @@ import {
 import { startHeartbeat } from './heartbeat.js';
 import { startWorker } from './worker.js';
 
+/** A thread cannot exit during a DNS look-up, which may take minutes. Its store is closed by then, so a stop need not wait. */
+const exitWithinMs = 1_000;
+
 interface Events {
   stopping: [];
   abandoned: [];
+  exiting: [];
   online: [];
   prepared: [];
   serving: [];
@@ -94,7 +98,7 @@ export class Thread extends EventEmitter<Events> {
     return new Promise((resolve) => this.once('prepared', resolve));
   }
 
-  /** Resolves when the thread has exited or is found to hang. Terminating it during a native call could abort the process. */
+  /** Resolves when the thread has exited, has closed everything, or is found to hang. Terminating it during a native call could abort the process. */
   stop(options: StopOptions): Promise<void> {
     if (!this.#isStopping) {
       this.#isStopping = true;
@@ -137,6 +141,7 @@ export class Thread extends EventEmitter<Events> {
     this.#exited = new Promise((resolve) => {
       worker.once(typeof runs === 'string' ? 'exit' : 'close', () => resolve());
       this.once('abandoned', resolve);
+      this.once('exiting', () => setTimeout(resolve, exitWithinMs).unref());
     });
     this.#online = Promise.race([this.#exited, new Promise<void>((resolve) => this.once('online', () => resolve()))]);
     worker.on('message', (message: ToHost) => this.#receive(message));

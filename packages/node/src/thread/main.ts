@@ -24,7 +24,10 @@ async function loadMachines(): Promise<Machines<LoadedMachine>> {
 
 // Exits the thread even if a state machine has timers left. The store is closed by then, so no native call is
 // interrupted.
-const exit = (): void => process.exit();
+function exit(): void {
+  host.postMessage({ type: 'exiting' } satisfies ToHost);
+  process.exit();
+}
 
 await loadMachines().then(
   (machines) => serveHost(host, data, machines, exit),

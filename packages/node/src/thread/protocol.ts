@@ -78,6 +78,8 @@ export type ToHost =
   | { readonly type: 'prepared' | 'serving' | 'yielded' | 'stopped' | 'needsRoute' }
   /** A sign of life during a stop. */
   | { readonly type: 'stopping' }
+  /** Everything is closed, and the thread exits now. */
+  | { readonly type: 'exiting' }
   /** The store has not closed, so the thread may never exit. */
   | { readonly type: 'hung'; readonly error: SentError }
   | { readonly type: 'described'; readonly profile: Profile }
