@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { outputOf } from '../../../tooling/processes/command.mjs';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { until } from '../../../tooling/processes/until.mjs';
+import { embeddedMember } from '../../../tooling/vitest/embedded-member.mjs';
 import {
   block,
   builtUrl,
@@ -18,7 +19,7 @@ import {
   quiet,
   withoutLoadWarnings,
 } from '../../../tooling/vitest/member-setting.ts';
-import { joinCluster, startNode } from '../src/index.ts';
+import { joinCluster } from '../src/index.ts';
 
 const forms = ['member', 'shared member', 'endpoints'];
 
@@ -149,20 +150,38 @@ describe('processes that share a folder', () => {
     expect(await cluster.kv.count()).toBe(0);
   });
 
-  it('must use the same member id, and wait with a warning while startNode has the store open', async () => {
+  it('must use the same member id, and wait with a warning while a node that does not share has the store open', async () => {
     const dir = newFolder();
     const [port] = await freePorts(1);
     const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir };
     const first = await joinCluster(options);
     await expect(joinCluster({ ...options, id: 'b' })).rejects.toThrow("it is 'a', not 'b'");
     await first.stop();
-    const embedded = await startNode(options);
+    const embedded = await embeddedMember(options);
     const logger = { trace() {}, debug() {}, info() {}, warn: vi.fn(), error() {} };
     const joining = joinCluster({ ...options, logger });
-    await until('a warning', () => logger.warn.mock.calls.some(([, message]) => message.includes('startNode')));
+    await until('a warning', () => logger.warn.mock.calls.some(([, message]) => message.includes('does not share')));
     await embedded.stop();
     await (await joining).stop();
   });
+});
+
+it('a stop does not wait for a call that keeps the thread from exiting', async () => {
+  const pipe = `${newFolder()}.pipe`;
+  await outputOf('mkfifo', [pipe]);
+  const stateMachine = new URL('support/blocked-map.mjs', import.meta.url).href;
+  await using service = program(
+    { dir: newFolder(), stateMachine, config: quiet },
+    `const cluster = await raft.joinCluster(options);
+    await cluster.apply({ type: 'set', key: '${pipe}', value: 1 });
+    await cluster.stop();
+    await cluster.closed;
+    console.log('stopped');
+    const fs = await import('node:fs');
+    fs.writeFileSync('${pipe}', '');
+    fs.rmSync('${pipe}');`,
+  );
+  expect(await service.succeeds()).toBe('stopped\n');
 });
 
 describe('a failure', () => {
@@ -198,21 +217,18 @@ describe('a failure', () => {
     expect(await service.succeeds()).toMatch(/^(logged by a string\n)+true,true,true true\n$/);
   });
 
-  it.each(['startNode', 'joinCluster'])(
-    'to write to disk makes a process that called %s exit with code 1',
-    async (start) => {
-      const [port, adminPort] = await freePorts(2);
-      const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), adminPort };
-      await using service = program(
-        { ...options, config: { ...quiet, storage: { type: 'level' } } },
-        `const { kv } = await raft.${start}(options);
+  it.each([false, true])('to write to disk makes the process exit with code 1, with thread: %s', async (thread) => {
+    const [port, adminPort] = await freePorts(2);
+    const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), adminPort, thread };
+    await using service = program(
+      { ...options, config: { ...quiet, storage: { type: 'level' } } },
+      `const { kv } = await raft.joinCluster(options);
       recipes.cron(kv, 'report', '* * * * * *', () => {}, { onError() {} });
       process.on('SIGXFSZ', () => {});
       (await import('node:child_process')).execFileSync('prlimit', ['--pid', String(process.pid), '--fsize=1:1']);`,
-      );
-      expect((await service.exited).code).toBe(1);
-    },
-  );
+    );
+    expect((await service.exited).code).toBe(1);
+  });
 
   it('to listen is reported by joinCluster', async () => {
     const [adminPort] = await freePorts(1);

@@ -30,8 +30,8 @@ const methods = {
       adminPort,
       config: { etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } },
     };
-    const { joinCluster, startNode } = await loadModule('node/index');
-    ({ kv } = await (start === 'joinCluster' ? joinCluster(options) : startNode(options)));
+    const { joinCluster } = await loadModule('node/index');
+    ({ kv } = await joinCluster({ ...options, thread: start === 'joinCluster' }));
   },
   async isLeader() {
     const [response] = await once(get(statusUrl), 'response');

@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { Cluster } from '../../processes/cluster.mjs';
 import { Worker } from '../../processes/worker.mjs';
 import { memberOf } from '../lib/instruments.mjs';
@@ -7,7 +5,7 @@ import { startEtcdClients } from './etcd-clients.mjs';
 
 /**
  * @typedef {import('../lib/measure.mjs').Subject} Subject
- * @typedef {'joinCluster' | 'startNode'} Start
+ * @typedef {'joinCluster' | 'joinCluster without a thread'} Start
  *
  * @typedef {object} ServicePlan
  * @property {Start} start
@@ -18,23 +16,14 @@ import { startEtcdClients } from './etcd-clients.mjs';
  */
 
 /**
- * A plan for each start and checkout that has it, with the builds of one start as neighbours.
+ * A plan for each start and checkout, with the builds of one start as neighbours.
  * @param {import('../run.mjs').Context} context
  * @param {Start[]} starts
  * @param {ServicePlan['clients']} clients
  * @returns {ServicePlan[]}
  */
 export function servicePlans({ checkouts }, starts, clients) {
-  const canJoin = (/** @type {string} */ root) => existsSync(join(root, 'packages/node/dist/thread/main.js'));
-  // An older build is compared through the one call that it has.
-  const all = checkouts.every(({ root }) => canJoin(root))
-    ? starts
-    : new Set([...starts, /** @type {const} */ ('startNode')]);
-  return [...all].flatMap((start) =>
-    checkouts
-      .filter(({ root }) => start === 'startNode' || canJoin(root))
-      .map((checkout) => ({ ...checkout, start, clients })),
-  );
+  return starts.flatMap((start) => checkouts.map((checkout) => ({ ...checkout, start, clients })));
 }
 
 /** For each of the `servicePlans`, a function that starts it. @param {Parameters<typeof servicePlans>} selection */

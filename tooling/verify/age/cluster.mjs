@@ -8,10 +8,10 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { silentLogger } from '@raft/core';
-import { startNode } from '@raft/node';
 import { freePorts } from '../../processes/ports.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { until } from '../../processes/until.mjs';
+import { embeddedMember } from '../../vitest/embedded-member.mjs';
 import { seeded } from './random.mjs';
 import { bookOrders, shortLifeMs, visit } from './visitors.mjs';
 
@@ -36,18 +36,18 @@ const config = {
 };
 
 const peers = ids.map((id, i) => `${id}=127.0.0.1:${ports[i]}`);
-// `startNode` runs the same member as `joinCluster`, and gives its node, which books orders much faster than a client.
+// The node itself books orders much faster than a client.
 const starting = Promise.all(
   ids.map((id, i) => {
     const adminPort = Number(adminPorts[i]);
-    return startNode({ id, peers, dir: join(place, id), adminPort, logger: silentLogger, config });
+    return embeddedMember({ id, peers, dir: join(place, id), adminPort, logger: silentLogger, config });
   }),
 );
 
 async function elect() {
   const members = await starting;
   const followers = members.filter(({ node }) => !node.isLeader);
-  const next = /** @type {import('@raft/node').StartedNode} */ (followers[random.below(followers.length)]);
+  const next = /** @type {(typeof members)[number]} */ (followers[random.below(followers.length)]);
   await next.node.transferLeadership(next.node.nodeId);
   await until('all follow the new leader', () => members.every(({ node }) => node.leader === next.node.nodeId), {
     everyMs: 10,

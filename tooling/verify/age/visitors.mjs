@@ -69,7 +69,7 @@ export async function visit(endpoints, own, random) {
 
 /**
  * Each order has a session of its own. The orders also fill the 20,000 changes that the map's history keeps at any age.
- * @param {import('@raft/node').StartedNode['node']} node
+ * @param {import('../../vitest/embedded-member.mjs').MapNode} node
  * @param {Random} random
  */
 export async function bookOrders(node, random) {

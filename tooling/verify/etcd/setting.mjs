@@ -35,7 +35,7 @@ export class Setting {
     /** @type {Setting | undefined} */
     let setting;
     try {
-      const settings = { start: 'startNode', servesEtcd: true, etcdApi: await tlsOf?.(folder) };
+      const settings = { start: 'joinCluster without a thread', servesEtcd: true, etcdApi: await tlsOf?.(folder) };
       setting = new Setting(await Cluster.start(member, { settings }), folder, tlsOf ? 'https' : 'http');
       const result = await use(setting);
       // This throws if a node has ended by itself.

@@ -18,7 +18,7 @@ export class DirectoryGuard {
   readonly profile: Profile;
   readonly #dir: string;
   readonly #node: GuardedNode;
-  /** The options of `joinCluster` or `startNode`. Undefined for a standalone server such as `raft start`. */
+  /** The options of `joinCluster`. Undefined for a standalone server such as `raft start`. */
   readonly #settings: MemberSettings | undefined;
   readonly #warn: (message: string) => void;
 

@@ -9,7 +9,7 @@ import {
 } from '@raft/config';
 import { type PeerAddress, RaftError } from '@raft/core';
 
-/** The member's settings from `startNode` or `joinCluster`. They can be sent to another thread. */
+/** The member's settings from `joinCluster`. They can be sent to another thread. */
 export interface MemberSettings {
   readonly id?: string | undefined;
   readonly peers?: string | readonly (string | PeerAddress)[] | undefined;

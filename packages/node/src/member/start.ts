@@ -28,7 +28,7 @@ export interface StartedMember {
  */
 const deployWithinMs = 3_000;
 
-/** Starts the member of `joinCluster` or `startNode`. On failure, it closes everything before it rejects. */
+/** Starts the member of `joinCluster`. On failure, it closes everything before it rejects. */
 export async function startMember(
   settings: MemberSettings,
   parts: MemberParts,

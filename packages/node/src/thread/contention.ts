@@ -78,5 +78,5 @@ function isPortTaken(error: unknown): boolean {
 
 function lockedBy(dir: string): string {
   const cause = `waiting for the store in ${dir}: another process holds it, and does not share its member`;
-  return `${cause}. That one may still be starting. If it uses startNode or the raft command, stop it or choose another dir`;
+  return `${cause}. That one may still be starting. If it uses createNode or the raft command, stop it or choose another dir`;
 }

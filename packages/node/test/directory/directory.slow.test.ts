@@ -4,7 +4,7 @@ import { lock } from '@raft/coordination';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
 import { builtUrl, newFolder, program, quiet, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
-import { joinCluster, startNode } from '../../src/index.ts';
+import { joinCluster } from '../../src/index.ts';
 
 const bank = new URL('../support/bank.mjs', import.meta.url);
 const extendedMap = new URL('../support/fragile-map.mjs', import.meta.url);
@@ -80,10 +80,6 @@ describe('the directory of one of several members', async () => {
     await expect.poll(() => logger.warnings.join()).toMatch(/wait for them.*`raft --dir DIR recover`/);
     giveUp.abort(new Error('given up'));
     await expect(joining).rejects.toThrow('given up');
-  });
-
-  it('rejects startNode with conflicting settings', async () => {
-    await expect(startNode({ ...a, secret: undefined })).rejects.toMatchObject(rejection('has a secret'));
   });
 
   it('rejects a process without peers even if member.json is missing', async () => {

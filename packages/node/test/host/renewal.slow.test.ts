@@ -3,8 +3,9 @@ import { lock } from '@raft/coordination';
 import { changeAccess, newUserToken } from '@raft/kv/access';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
+import { embeddedMember } from '../../../../tooling/vitest/embedded-member.mjs';
 import { newFolder, program, quiet } from '../../../../tooling/vitest/member-setting.ts';
-import { joinCluster, startNode } from '../../src/index.ts';
+import { joinCluster } from '../../src/index.ts';
 
 const ttlMs = 6_000;
 
@@ -13,7 +14,7 @@ async function startMembers(ids: string[], admin_api = {}) {
   const peers = ids.map((id) => `${id}=127.0.0.1:${ports.pop()}`);
   return Promise.all(
     ids.map(async (id, i) => {
-      const member = await startNode({
+      const member = await embeddedMember({
         id,
         peers,
         dir: newFolder(),

@@ -5,37 +5,31 @@ import { newFolder, program, quiet } from '../../../../tooling/vitest/member-set
 const onlyLogs = "process.on('unhandledRejection', console.log).on('uncaughtException', console.log)";
 
 it.each([
-  ['joinCluster', 1, onlyLogs],
-  ['joinCluster', 1, "process.on('uncaughtException', console.log)"],
-  ['joinCluster', 1, `${onlyLogs}; member.closed.finally(() => {})`],
-  ['joinCluster', 0, 'member.closed.catch(() => {})'],
-  ['startNode', 1, onlyLogs],
-  ['startNode', 0, 'member.node.closed.catch(() => {})'],
-  ['startNode', 0, "member.node.once('node.failed', () => {})"],
-])(
-  'when a member started by %s fails, the process exits with code %i if its error handling is: %s',
-  async (start, code, handling) => {
-    const [port] = await freePorts(1);
-    await using service = program(
-      { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), config: quiet },
-      `const member = await raft.${start}(options);
+  [1, onlyLogs],
+  [1, "process.on('uncaughtException', console.log)"],
+  [1, `${onlyLogs}; member.closed.finally(() => {})`],
+  [0, 'member.closed.catch(() => {})'],
+])('when a member fails, the process exits with code %i if its error handling is: %s', async (code, handling) => {
+  const [port] = await freePorts(1);
+  await using service = program(
+    { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), config: quiet },
+    `const member = await raft.joinCluster(options);
     ${handling};
     setInterval(() => {}, 1_000);
     (await import('node:fs')).renameSync(options.dir, options.dir + '-moved');
     await member.kv.set('key', 1).catch(() => console.log('the write has failed'));
     await member.stop();
     setTimeout(() => process.exit(0), ${code === 0 ? 1_000 : 20_000});`,
-    );
-    expect(await service.exited).toMatchObject({ code });
-    expect(service.stdout).toContain('the write has failed');
-  },
-);
+  );
+  expect(await service.exited).toMatchObject({ code });
+  expect(service.stdout).toContain('the write has failed');
+});
 
 /** A service whose member fails after `setUp` has run. A timer keeps it alive, as a server would. */
-function failing(start, port, setUp) {
+function failing(port, setUp) {
   return program(
     { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), config: quiet },
-    `const member = await raft.${start}(options);
+    `const member = await raft.joinCluster(options);
     ${setUp};
     setInterval(() => {}, 1_000);
     (await import('node:fs')).renameSync(options.dir, options.dir + '-moved');
@@ -43,21 +37,18 @@ function failing(start, port, setUp) {
   );
 }
 
-it.each(['joinCluster', 'startNode'])(
-  'an error tracker gets the time to send the failure of a member of %s, which has closed by then',
-  async (start) => {
-    const [port] = await freePorts(1);
-    // The delay stands for the handshake with a distant server. Timers run in order, however busy the machine is.
-    const tracker = `const { createServer } = await import('node:net');
+it('an error tracker gets the time to send the failure of a member, which has closed by then', async () => {
+  const [port] = await freePorts(1);
+  // The delay stands for the handshake with a distant server. Timers run in order, however busy the machine is.
+  const tracker = `const { createServer } = await import('node:net');
     process.on('unhandledRejection', (error) => {
       createServer().listen(${port}, '127.0.0.1', () => console.log('the port is free'));
       setTimeout(() => console.log('sent', error.code), 1_500);
     })`;
-    await using service = failing(start, port, tracker);
-    expect(await service.exited).toMatchObject({ code: 1 });
-    expect(service.stdout).toMatch(/^the port is free\nsent RAFT_\w+\n$/);
-  },
-);
+  await using service = failing(port, tracker);
+  expect(await service.exited).toMatchObject({ code: 1 });
+  expect(service.stdout).toMatch(/^the port is free\nsent RAFT_\w+\n$/);
+});
 
 it('without a handler the process does not wait: the failure is an uncaught exception', async () => {
   const [port] = await freePorts(1);
@@ -65,7 +56,7 @@ it('without a handler the process does not wait: the failure is an uncaught exce
     console.log('uncaught');
     setImmediate(() => console.log('still running'));
   })`;
-  await using service = failing('joinCluster', port, watching);
+  await using service = failing(port, watching);
   expect(await service.exited).toMatchObject({ code: 1 });
   expect(service.stdout).toBe('uncaught\n');
 });

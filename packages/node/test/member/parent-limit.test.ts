@@ -4,7 +4,7 @@ import { parentMemoryLimitBytes } from '@raft/core/internal';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
 import { newFolder, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
-import { startNode } from '../../src/index.ts';
+import { joinCluster } from '../../src/index.ts';
 
 vi.mock('@raft/core/internal', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
 
@@ -18,7 +18,14 @@ it.each([
   parentMemoryLimitBytes.mockReturnValue(limit && limit * 1024 * 1024);
   const logger = recordingLogger();
   const peers = `a=127.0.0.1:${await freePorts(1)}`;
-  const member = await startNode({ id: 'a', peers, dir: newFolder(), logger, config: { map: { quota } } });
+  const member = await joinCluster({
+    thread: false,
+    id: 'a',
+    peers,
+    dir: newFolder(),
+    logger,
+    config: { map: { quota } },
+  });
   await member.stop();
   expect(logger.warnings.flatMap((text) => /parent cgroup.*map\.quota to (\w+)/.exec(text)?.[1] ?? [])).toEqual(advice);
 });

@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { get } from 'node:http';
 import { queue } from '@raft/coordination';
-import { startNode } from '@raft/node';
 import { clientProtocol } from '@raft/wire/client';
+import { embeddedMember } from '../../../../tooling/vitest/embedded-member.mjs';
 
 const [feature, dir, port, adminPort, spare] = process.argv.slice(2);
 const isRemote = feature === 'a remote client';
-const { kv, node } = await startNode({
+const { kv, node } = await embeddedMember({
   id: 'a',
   peers: [`a=127.0.0.1:${port}`],
   dir,
