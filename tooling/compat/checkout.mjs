@@ -76,6 +76,7 @@ export const hasMachines = (checkout) => existsSync(join(checkout, 'packages/nod
  *   'cli/values/export-file': typeof import('../../packages/cli/src/values/export-file.js'),
  *   'client/index': typeof import('@raft/client'),
  *   'config/index': typeof import('@raft/config'),
+ *   'config/internal': typeof import('@raft/config/internal'),
  *   'coordination/index': typeof import('@raft/coordination'),
  *   'core/disk/keys': typeof import('../../packages/core/src/disk/keys.js'),
  *   'core/disk/record': typeof import('../../packages/core/src/disk/record.js'),
@@ -90,6 +91,7 @@ export const hasMachines = (checkout) => existsSync(join(checkout, 'packages/nod
  *   'node/machines/map-with-machines': typeof import('../../packages/node/src/machines/map-with-machines.js'),
  *   'node/machines/source': typeof import('../../packages/node/src/machines/source.js'),
  *   'observability/index': typeof import('@raft/observability'),
+ *   'observability/internal': typeof import('@raft/observability/internal'),
  *   'security/index': typeof import('@raft/security'),
  *   'state-machine/index': typeof import('@raft/state-machine'),
  *   'storage-level/index': typeof import('@raft/storage-level'),
@@ -104,6 +106,7 @@ export const hasMachines = (checkout) => existsSync(join(checkout, 'packages/nod
  *   'transport-tcp/index': typeof import('@raft/transport-tcp'),
  *   'wire/client/index': typeof import('@raft/wire/client'),
  *   'wire/index': typeof import('@raft/wire'),
+ *   'wire/internal': typeof import('@raft/wire/internal'),
  *   'wire/transport/index': typeof import('@raft/wire/transport'),
  * }} Modules
  * @typedef {<K extends keyof Modules>(name: K) => Promise<Modules[K]>} Loader

@@ -102,7 +102,7 @@ async function sampleMessages(load) {
  * @returns {Promise<GoldenFrame[]>}
  */
 export async function writeFrames(load) {
-  const wire = await load('wire/index');
+  const wire = { ...(await load('wire/index')), ...(await load('wire/internal')) };
   const { FrameKind } = await load('wire/transport/index');
   const [tcp, grpc] = await Promise.all([load('transport-tcp/frame'), load('transport-grpc/frame')]);
   /** @type {GoldenFrame[]} */

@@ -11,7 +11,7 @@ import { join } from 'node:path';
  */
 export async function publicNames(checkout, load) {
   const { raftErrorCodes, RaftEventType } = await load('core/index');
-  const { configReference } = await load('config/index');
+  const { configReference } = await load('config/internal');
   const { ExitCode } = await load('cli/index');
   const { raftTransport } = await load('transport-grpc/service');
   const names = {
@@ -98,7 +98,8 @@ async function adminRoutes(load) {
 
 /** Metrics with their types and labels. @param {Loader} load */
 async function metricNames(load) {
-  const { metrics, aliases } = await load('observability/index');
+  const { metrics } = await load('observability/index');
+  const { aliases } = await load('observability/internal');
   /** @type {Record<string, import('@raft/observability').MetricDefinition>} */
   const all = { ...metrics, ...aliases };
   return Object.entries(all).flatMap(([name, { type, labels = [] }]) => [

@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import nodeTls from 'node:tls';
 import * as security from '@raft/security';
-import { heartbeat, makeCertificates, RecordingLogger, snapshotChunk, TestNode } from '@raft/testing/transport';
+import { heartbeat, RecordingLogger, snapshotChunk, TestNode } from '@raft/testing/internal';
+import { makeCertificates } from '@raft/testing/transport';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { steadyClock } from './steady-clock.ts';
 

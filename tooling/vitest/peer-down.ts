@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
-import { heartbeat, TestNode } from '@raft/testing/transport';
+import { heartbeat, TestNode } from '@raft/testing/internal';
 import { expect, onTestFinished, test } from 'vitest';
 import { steadyClock } from './steady-clock.ts';
 

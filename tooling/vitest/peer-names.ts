@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
-import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/transport';
+import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/internal';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../processes/ports.mjs';
 import { hostName, replaceResolver } from './host-names.ts';

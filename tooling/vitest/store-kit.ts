@@ -1,11 +1,5 @@
-import {
-  runStorageCensus,
-  runTornWrites,
-  type StorageSubject,
-  storageConformance,
-  storageKillTest,
-  storageSyncTest,
-} from '@raft/testing/storage';
+import { runStorageCensus, runTornWrites } from '@raft/testing/internal';
+import { type StorageSubject, storageConformance, storageKillTest, storageSyncTest } from '@raft/testing/storage';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { StorageProcess } from '../../packages/testing/src/storage/child-process.ts';
 import { withStore } from '../../packages/testing/src/storage/fixture.ts';

@@ -1,6 +1,6 @@
 import { systemClock } from '@raft/core';
 import * as security from '@raft/security';
-import { type TransportMatrix, transportMatrix } from '@raft/testing/transport';
+import { type TransportMatrix, transportMatrix } from '@raft/testing/internal';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { bytesInUse } from '../../packages/testing/src/transport/memory.ts';
 import { heartbeat, snapshotChunk } from '../../packages/testing/src/transport/messages.ts';

@@ -3,7 +3,7 @@
 import { bytePrefixRange, changeAccess, newUserToken } from '@raft/kv/access';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { describe, expect, it, vi } from 'vitest';
-import { admitter } from '../src/index.js';
+import { admitter } from '../src/access/admit.js';
 import { useFakeTime } from './support/fake-time.js';
 import { startNode } from './support/single-node.js';
 

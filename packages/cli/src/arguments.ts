@@ -1,4 +1,4 @@
-import { parseSize } from '@raft/config';
+import { parseSize } from '@raft/config/internal';
 import { parseDuration } from '@raft/core/internal';
 import { InvalidArgumentError } from 'commander';
 

@@ -2,8 +2,7 @@ import { constants, existsSync } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { ConfiguredStorage } from '@raft/config';
-import { invalidArgument } from '@raft/core/internal';
-import { otherOwnerAdvice } from '@raft/core/storage';
+import { invalidArgument, otherOwnerAdvice } from '@raft/core/internal';
 
 /** Rejects unless an embedded store can be created, or written, where its configuration puts it. */
 export async function checkStoragePlace({ path }: ConfiguredStorage): Promise<void> {

@@ -1,4 +1,4 @@
-import { forOperators } from '@raft/config';
+import { forOperators } from '@raft/config/internal';
 import { RaftError } from '@raft/core';
 import { invalidArgument, quotesApplication } from '@raft/core/internal';
 import { Command, CommanderError, Option } from 'commander';

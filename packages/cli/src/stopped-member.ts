@@ -3,8 +3,7 @@
 import { resolve } from 'node:path';
 import { type ConfiguredStorage, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type Storage } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
-import { otherOwnerAdvice, storeTypesIn } from '@raft/core/storage';
+import { invalidArgument, otherOwnerAdvice, storeTypesIn } from '@raft/core/internal';
 import { KvStateMachine } from '@raft/kv';
 import type { Io } from './io.js';
 import type { Terminal } from './output/terminal.js';

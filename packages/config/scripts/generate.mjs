@@ -1,5 +1,5 @@
 /** Generates schema.json from the declared keys. */
-import { configJsonSchema } from '@raft/config';
+import { configJsonSchema } from '@raft/config/internal';
 
 export function generate() {
   return { 'packages/config/schema.json': `${JSON.stringify(configJsonSchema(), null, 2)}\n` };

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { forOperators, loadConfig } from '../src/index.js';
+import { loadConfig } from '../src/index.js';
+import { forOperators } from '../src/node/quotations.js';
 
 const packages = fileURLToPath(new URL('../..', import.meta.url));
 const scanned = /^(core|wire|admin-http|security|storage-.*|transport-.*|discovery-.*)$/;

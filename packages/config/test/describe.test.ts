@@ -1,4 +1,5 @@
-import { type Config, describeConfig, loadConfig } from '@raft/config';
+import { type Config, loadConfig } from '@raft/config';
+import { describeConfig } from '@raft/config/internal';
 import { expect, it } from 'vitest';
 
 const secrets: Config = {

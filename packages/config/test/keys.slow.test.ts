@@ -1,4 +1,4 @@
-import { configReference } from '@raft/config';
+import { configReference } from '@raft/config/internal';
 import { describe, expect, it } from 'vitest';
 import { adminApi, adminTls } from './keys/admin-api.js';
 import { advanced } from './keys/advanced.js';

@@ -5,7 +5,8 @@ import { Readable } from 'node:stream';
 import { RaftNode } from '@raft/core';
 import { decryptBackup } from '@raft/security';
 import { expect, it, onTestFinished } from 'vitest';
-import { createNode, forOperators } from '../src/index.js';
+import { createNode } from '../src/index.js';
+import { forOperators } from '../src/node/quotations.js';
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 

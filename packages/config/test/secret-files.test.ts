@@ -1,6 +1,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Config, createNode, createStorage, describeConfig, loadConfig } from '@raft/config';
+import { type Config, createNode, createStorage, loadConfig } from '@raft/config';
+import { describeConfig } from '@raft/config/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
-import { describeConfig, loadConfig } from '@raft/config';
+import { loadConfig } from '@raft/config';
+import { describeConfig } from '@raft/config/internal';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../src/schema/catalog.js';
 import { variableOf } from '../src/sources/environment.js';

@@ -1,4 +1,5 @@
-import { type Config, describeConfig, loadConfig, type ResolvedConfig } from '@raft/config';
+import { type Config, loadConfig, type ResolvedConfig } from '@raft/config';
+import { describeConfig } from '@raft/config/internal';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';

@@ -1,6 +1,6 @@
 import { tuningEntries } from '@raft/core/internal';
 import { expect, it } from 'vitest';
-import { configReference } from '../src/index.js';
+import { configReference } from '../src/reference.js';
 import { tuningKeys } from '../src/schema/tuning-keys.js';
 
 it('a group describes the key of every tuning option, and the key is live if the option is', () => {

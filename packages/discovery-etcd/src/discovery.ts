@@ -1,13 +1,7 @@
 import type { DiscoveredNode, Discovery } from '@raft/core';
-import {
-  pause,
-  RegistrationKeeper,
-  type RegistryBackend,
-  type RegistryView,
-  registration,
-  registryDiscovery,
-} from '@raft/core/discovery';
+import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import { viaProxy } from '@raft/core/extensions';
+import { RegistrationKeeper } from '@raft/core/internal';
 import { Connection } from './connection.js';
 import { etcdUrl } from './etcd-client.js';
 import type { EtcdDiscoveryOptions } from './options.js';

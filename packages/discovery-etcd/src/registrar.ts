@@ -1,5 +1,5 @@
 import type { DiscoveredNode } from '@raft/core';
-import type { Registrar, Renewal } from '@raft/core/discovery';
+import type { Registrar, Renewal } from '@raft/core/internal';
 import {
   type Etcd3,
   EtcdAuthenticationFailedError,

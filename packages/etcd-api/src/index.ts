@@ -1,4 +1,3 @@
-export { isMap } from '@raft/kv/etcd';
 export type { MapNode } from './backend.js';
 export type { EtcdServerOptions } from './options.js';
 export { type EtcdServer, etcdServer } from './server.js';

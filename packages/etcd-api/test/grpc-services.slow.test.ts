@@ -4,10 +4,11 @@ import { connect } from 'node:http2';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
+import { isMap } from '@raft/kv/etcd';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../../tooling/vitest/eventually.ts';
-import { etcdServer, isMap } from '../src/index.ts';
+import { etcdServer } from '../src/index.ts';
 import { bytes, rawWatch, startCluster } from './cluster.ts';
 
 /** A field of protobuf that holds a message or bytes, of fewer than 128 bytes. */

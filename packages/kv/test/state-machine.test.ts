@@ -3,7 +3,8 @@ import { CommandRejected, RaftError } from '@raft/core';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyAt, bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
-import { type JsonValue, jsonEqual, type KvCommand, type KvExpectation, KvStateMachine } from '../src/index.ts';
+import { type JsonValue, type KvCommand, type KvExpectation, KvStateMachine } from '../src/index.ts';
+import { jsonEqual } from '../src/json.js';
 
 interface Held {
   readonly value: JsonValue;

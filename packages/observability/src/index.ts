@@ -1,6 +1,5 @@
-export { aliases, type MetricDefinition, type MetricName, type MetricType, metrics } from './catalogue.js';
-export { CommandTraces } from './command-traces.js';
+export { type MetricDefinition, type MetricType, metrics } from './catalogue.js';
 export { type Instrumentation, type InstrumentOptions, instrument } from './instrument.js';
 export type { ObservedNode } from './observed-node.js';
 export type { MetricsPage } from './page.js';
-export { traceparent, tracingObserver } from './traces.js';
+export { traceparent } from './traces.js';

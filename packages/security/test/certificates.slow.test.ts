@@ -8,9 +8,9 @@ import {
   issueCertificate,
   issueClientCertificate,
   renewCertificate,
-  roleOfCertificate,
 } from '@raft/security';
 import { describe, expect, it, vi } from 'vitest';
+import { roleOfCertificate } from '../src/access/certificate-role.js';
 import { issueTo } from '../src/certificates/issue.js';
 import { sharedAuthority, sharedNode } from './support/authority.js';
 import { temporaryDirectory } from './support/directory.js';

@@ -1,12 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import {
-  accessControl,
-  inspectCertificates,
-  issueCertificate,
-  readCertificateFile,
-  renewCertificate,
-  tlsFiles,
-} from '@raft/security';
+import { accessControl, inspectCertificates, issueCertificate, renewCertificate, tlsFiles } from '@raft/security';
+import { readCertificateFile } from '@raft/security/internal';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { sharedAuthority } from './support/authority.js';

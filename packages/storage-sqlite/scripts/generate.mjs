@@ -1,6 +1,6 @@
 /**
  * Bundles the worker thread's program: src/thread/worker.ts, with what it imports from this package and from
- * `@raft/core/storage`, becomes src/generated/worker-script.ts.
+ * the core's `storage/`, becomes src/generated/worker-script.ts.
  */
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
@@ -16,13 +16,20 @@ const plainErrors = {
     name === '@raft/core' || name.endsWith('/contracts/errors.js') ? inPackage('src/thread/plain-raft-error.ts') : null,
 };
 
+/** The other internal exports need error classes that the worker lacks. */
+const storageOnly = {
+  name: 'storage-only',
+  /** @param {string} name */
+  resolveId: (name) => (name === '@raft/core/internal' ? inPackage('../core/src/storage/internal.ts') : null),
+};
+
 export async function generate() {
   const { output } = await build({
     input: inPackage('src/thread/worker.ts'),
     cwd: inPackage(''),
     platform: 'node',
     resolve: { conditionNames: ['@raft/source', 'default'] },
-    plugins: [plainErrors],
+    plugins: [plainErrors, storageOnly],
     treeshake: { moduleSideEffects: false },
     experimental: { attachDebugInfo: 'none' },
     write: false,

@@ -1,6 +1,5 @@
 import {
   assertLinearizable,
-  canonical,
   checkLinearizable,
   LinearizabilityError,
   type Operation,
@@ -9,6 +8,7 @@ import {
   register,
 } from '@raft/testing/linearizability';
 import { describe, expect, it } from 'vitest';
+import { canonical } from '../src/linearizability/canonical.js';
 import { generate, Random } from './linearizability-generate.js';
 import { counters, registers } from './linearizability-workloads.js';
 

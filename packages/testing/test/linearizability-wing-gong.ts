@@ -1,4 +1,5 @@
-import { canonical, type Model, type Operation, type Start, UNOBSERVED } from '@raft/testing/linearizability';
+import { type Model, type Operation, type Start, UNOBSERVED } from '@raft/testing/linearizability';
+import { canonical } from '../src/linearizability/canonical.js';
 
 /**
  * The textbook search of Wing & Gong with a memo, for histories that are too long to try out every order: takes any

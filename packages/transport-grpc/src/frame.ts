@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
-import { type Frame, FrameKind, type FrameSource } from '@raft/wire/transport';
+import type { FrameSource } from '@raft/wire/internal';
+import { type Frame, FrameKind } from '@raft/wire/transport';
 import protobuf from 'protobufjs/minimal.js';
 import { type Checksums, checksumBytes } from './checksums.js';
 

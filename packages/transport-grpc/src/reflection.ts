@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Server } from '@grpc/grpc-js';
 import { RaftError } from '@raft/core';
 import { checkLibrary } from '@raft/core/extensions';
-import { protoFile } from '@raft/wire';
+import { protoFile } from '@raft/wire/internal';
 
 /**
  * Adds server reflection, for tools such as grpcurl. Throws `RAFT_INVALID_CONFIG` if its optional packages are missing.

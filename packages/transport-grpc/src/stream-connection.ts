@@ -1,4 +1,5 @@
-import { type Connection, type ConnectionEvents, FramePump } from '@raft/wire/transport';
+import { FramePump } from '@raft/wire/internal';
+import type { Connection, ConnectionEvents } from '@raft/wire/transport';
 import { Checksums } from './checksums.js';
 import { FrameReader } from './frame.js';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { credentials, status } from '@grpc/grpc-js';
 import type { TlsCredentials } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
-import { RecordingLogger, TestNode } from '@raft/testing/transport';
+import { RecordingLogger, TestNode } from '@raft/testing/internal';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { grpcTransport } from '../src/index.js';
 import { caller, ForeignClient, questions } from './support/foreign-client.js';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { connect, constants } from 'node:http2';
 import { Client, credentials, status } from '@grpc/grpc-js';
 import type { LocalIdentity } from '@raft/core';
-import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/transport';
+import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/internal';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { type GrpcTransportOptions, grpcTransport } from '../src/index.js';

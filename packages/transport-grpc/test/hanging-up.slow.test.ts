@@ -5,7 +5,7 @@ import { createServer as createTlsServer } from 'node:tls';
 import { Worker } from 'node:worker_threads';
 import type { TlsCredentials } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
-import { heartbeat, TcpProxy, type TestNode } from '@raft/testing/transport';
+import { heartbeat, TcpProxy, type TestNode } from '@raft/testing/internal';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { startNode } from './support/start-node.js';
 

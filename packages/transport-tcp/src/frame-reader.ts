@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
-import { type Frame, FrameKind, type FrameSource } from '@raft/wire/transport';
+import type { FrameSource } from '@raft/wire/internal';
+import { type Frame, FrameKind } from '@raft/wire/transport';
 import { checksum, deflatedFlag, headerBytes, highestKind } from './frame.js';
 
 interface Header {

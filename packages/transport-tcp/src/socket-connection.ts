@@ -1,13 +1,7 @@
 import type { Socket } from 'node:net';
 import type { TlsOptions } from '@raft/core';
-import {
-  type Connection,
-  type ConnectionEvents,
-  type Entrance,
-  FramePump,
-  remoteOf,
-  vouchesFor,
-} from '@raft/wire/transport';
+import { FramePump, remoteOf } from '@raft/wire/internal';
+import { type Connection, type ConnectionEvents, type Entrance, vouchesFor } from '@raft/wire/transport';
 import { FrameReader } from './frame-reader.js';
 import { SocketWriter } from './socket-writer.js';
 

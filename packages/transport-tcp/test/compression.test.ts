@@ -1,6 +1,7 @@
 import { deflateSync } from 'node:zlib';
-import { heartbeat, plain, snapshotChunk } from '@raft/testing/transport';
-import { decodeMessage, decompressMessage, encodeMessage } from '@raft/wire';
+import { heartbeat, plain, snapshotChunk } from '@raft/testing/internal';
+import { decodeMessage, encodeMessage } from '@raft/wire';
+import { decompressMessage } from '@raft/wire/internal';
 import { type Frame, FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
 import type { TcpTransportOptions } from '../src/index.js';

@@ -1,5 +1,6 @@
-import type { Lane, Message } from '@raft/core';
-import { heartbeat, sampleMessages, snapshotChunk } from '@raft/testing/transport';
+import type { Message } from '@raft/core';
+import type { Lane } from '@raft/core/internal';
+import { heartbeat, sampleMessages, snapshotChunk } from '@raft/testing/internal';
 import { encodeMessage } from '@raft/wire';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';

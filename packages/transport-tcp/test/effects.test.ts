@@ -1,4 +1,4 @@
-import { heartbeat, sampleMessages, snapshotChunk } from '@raft/testing/transport';
+import { heartbeat, sampleMessages, snapshotChunk } from '@raft/testing/internal';
 import { expect, it, vi } from 'vitest';
 import { collectionSizes, grown } from '../../../tooling/vitest/collection-sizes.ts';
 import type { TcpTransportOptions } from '../src/index.js';

@@ -1,5 +1,5 @@
-import { heartbeat, type TestNode } from '@raft/testing/transport';
-import type { HandshakeReply } from '@raft/wire';
+import { heartbeat, type TestNode } from '@raft/testing/internal';
+import type { HandshakeReply } from '@raft/wire/internal';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
 import { startListener, startNode } from './support/bench.js';

@@ -1,7 +1,8 @@
 // @module-tag variant
 
-import { heartbeat, plain } from '@raft/testing/transport';
-import { encodeHandshake, encodeMessage } from '@raft/wire';
+import { heartbeat, plain } from '@raft/testing/internal';
+import { encodeMessage } from '@raft/wire';
+import { encodeHandshake } from '@raft/wire/internal';
 import { FrameKind } from '@raft/wire/transport';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-import { heartbeat, sampleMessages } from '@raft/testing/transport';
+import { heartbeat, sampleMessages } from '@raft/testing/internal';
 import { decodeMessage } from '@raft/wire';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { TransportContext } from '@raft/core';
-import { heartbeat, RecordingLogger, snapshotChunk } from '@raft/testing/transport';
+import { heartbeat, RecordingLogger, snapshotChunk } from '@raft/testing/internal';
 import { encodeMessage } from '@raft/wire';
 import { Entrance, FrameKind, type TransportSettings } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';

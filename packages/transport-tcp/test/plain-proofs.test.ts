@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { heartbeat, TestNode } from '@raft/testing/transport';
-import { encodeHandshake, encodeHandshakeReply, encodeMessage } from '@raft/wire';
+import { heartbeat, TestNode } from '@raft/testing/internal';
+import { encodeMessage } from '@raft/wire';
+import { encodeHandshake, encodeHandshakeReply } from '@raft/wire/internal';
 import { FrameKind, MessageTransport, resolveOptions } from '@raft/wire/transport';
 import { describe, expect, it, vi } from 'vitest';
 import { proofOf } from '../../wire/src/handshake/proof.js';

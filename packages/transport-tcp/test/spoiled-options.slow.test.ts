@@ -1,4 +1,4 @@
-import { heartbeat, TestNode } from '@raft/testing/transport';
+import { heartbeat, TestNode } from '@raft/testing/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { anyValues, spoilEachField } from '../../../tooling/vitest/spoil.ts';
 import { tcpTransport } from '../src/index.js';

@@ -1,4 +1,4 @@
-import { heartbeat } from '@raft/testing/transport';
+import { heartbeat } from '@raft/testing/internal';
 import { expect, it } from 'vitest';
 import { startNode } from './support/bench.js';
 import { ManualClock } from './support/manual-clock.js';

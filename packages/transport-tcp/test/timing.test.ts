@@ -1,5 +1,5 @@
 import type { Message } from '@raft/core';
-import { heartbeat, sampleMessages, type TestNode } from '@raft/testing/transport';
+import { heartbeat, sampleMessages, type TestNode } from '@raft/testing/internal';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
 import type { TcpTransportOptions } from '../src/index.js';

@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { TLSSocket } from 'node:tls';
 import { memoryStorage, RaftNode, silentLogger, systemClock, type TransportContext } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
-import { heartbeat, snapshotChunk } from '@raft/testing/transport';
+import { heartbeat, snapshotChunk } from '@raft/testing/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { Sum } from '../../../tooling/vitest/sum.ts';

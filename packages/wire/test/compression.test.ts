@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { compressMessage, decompressMessage } from '../src/index.js';
+import { compressMessage, decompressMessage } from '../src/compression.js';
 
 const refused = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED' });
 

@@ -3,17 +3,13 @@ import fc, { type Arbitrary } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raft } from '../generated/raft.js';
 import {
-  checkHandshake,
-  checkReply,
   decodeHandshake,
   decodeHandshakeReply,
   encodeHandshake,
   encodeHandshakeReply,
-  type Handshake,
-  type HandshakeReply,
-  type RefusalReason,
-  refusalError,
-} from '../src/index.js';
+} from '../src/handshake/codec.js';
+import type { Handshake, HandshakeReply, RefusalReason } from '../src/handshake/handshake.js';
+import { checkHandshake, checkReply, refusalError } from '../src/handshake/rules.js';
 
 const hello: Handshake = {
   versions: { min: 1, max: 3 },

@@ -3,7 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { raft } from '../generated/raft.js';
-import { decodeHandshake, decodeHandshakeReply, decodeMessage, encodeMessage, wireLimits } from '../src/index.js';
+import { decodeHandshake, decodeHandshakeReply } from '../src/handshake/codec.js';
+import { decodeMessage, encodeMessage } from '../src/index.js';
+import { wireLimits } from '../src/limits.js';
 import { anyMessage } from './arbitraries.js';
 
 /** Decoding any bytes must return a value or throw `RAFT_CONNECTION_FAILED`. */

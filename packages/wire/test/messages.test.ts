@@ -2,7 +2,9 @@ import { EntryBlock, type Message } from '@raft/core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raft } from '../generated/raft.js';
-import { decodeMessage, encodeMessage, messageEncoder, wireLimits } from '../src/index.js';
+import { messageEncoder } from '../src/encoder.js';
+import { decodeMessage, encodeMessage } from '../src/index.js';
+import { wireLimits } from '../src/limits.js';
 import { messages } from './arbitraries.js';
 
 const heartbeat: Message = { type: 'heartbeatRequest', term: 3, commit: 7, round: 9 };

@@ -8,8 +8,9 @@ import {
   encodeHandshake,
   encodeHandshakeReply,
 } from '../src/handshake/codec.js';
-import { decodeMessage, encodeMessage, protoFile } from '../src/index.js';
+import { decodeMessage, encodeMessage } from '../src/index.js';
 import { codecs } from '../src/messages/codecs.js';
+import { protoFile } from '../src/proto-file.js';
 
 const proto = readFileSync(protoFile, 'utf8');
 const root = protobuf.parse(proto).root.resolveAll();

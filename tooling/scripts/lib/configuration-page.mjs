@@ -1,6 +1,6 @@
 /** Generates the tables at the end of the manual's page on configuration from the declared keys. */
 import { readFileSync } from 'node:fs';
-import { configReference } from '@raft/config';
+import { configReference } from '@raft/config/internal';
 
 const page = 'docs/reference/configuration.md';
 const marker = '<!-- The build writes the rest of this page. Edit the keys in packages/config. -->\n';
@@ -13,7 +13,7 @@ export function generate() {
   };
 }
 
-/** @param {import('@raft/config').ConfigGroup} group */
+/** @param {import('@raft/config/internal').ConfigGroup} group */
 function section({ path, about, keys }) {
   const title = path === '' ? '' : `### \`${path}\`\n\n${about}\n\n`;
   const head = '| key | type | default | meaning | constraint |\n|---|---|---|---|---|\n';
@@ -24,7 +24,7 @@ function section({ path, about, keys }) {
 }
 
 /**
- * @param {import('@raft/config').ConfigKey} key
+ * @param {import('@raft/config/internal').ConfigKey} key
  * @param {string} group
  */
 function row({ path, type, rules, required, default: standard, otherwise, live, about }, group) {

@@ -1,11 +1,5 @@
-import {
-  decodeHandshake,
-  decodeHandshakeReply,
-  decodeMessage,
-  decompressMessage,
-  encodeMessage,
-  supportedVersions,
-} from '@raft/wire';
+import { decodeMessage, encodeMessage } from '@raft/wire';
+import { decodeHandshake, decodeHandshakeReply, decompressMessage, supportedVersions } from '@raft/wire/internal';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, test } from 'vitest';
 import { Checksums } from '../../../packages/transport-grpc/src/checksums.js';

@@ -12,7 +12,9 @@ describe.each(releasesWith('names.json'))('a script written against release %s',
   const released = readPinned(release, 'names.json') as Record<string, string[]>;
 
   test('finds every command, flag, route, configuration key, error code, event and metric', () => {
-    expect(missingNames(released, current)).toEqual([]);
+    // No page for users named this entry point.
+    const removed = release === '0.13.0' ? ['entryPoints: @raft/testing/simulator'] : [];
+    expect(missingNames(released, current)).toEqual(removed);
   });
 
   test.each(Object.keys(current))('would miss a name that is removed from %s', (kind) => {

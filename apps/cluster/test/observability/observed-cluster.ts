@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import type { MemberProcess } from '@raft/cli/launcher';
 import { until } from '@raft/cli/launcher';
-import { type MetricName, metrics } from '@raft/observability';
+import { metrics } from '@raft/observability';
+import type { MetricName } from '@raft/observability/internal';
 import { startCollector } from '../../../../tooling/examples/collector.mjs';
 import { Program } from '../../../../tooling/processes/program.mjs';
 import { getJson, type HttpFailure, type HttpRequest, requestJson } from '../../dist/launcher/http-client.js';

@@ -1,4 +1,4 @@
-import type { MetricName } from '@raft/observability';
+import type { MetricName } from '@raft/observability/internal';
 import type { StatusDocument } from '../../dist/http/status-routes.js';
 
 /** What the test itself has asked of one process of a node. */

@@ -1,4 +1,5 @@
-import type { MemberLog, MemberView } from '@raft/admin-http';
+import type { MemberView } from '@raft/admin-http';
+import type { MemberLog } from '@raft/admin-http/internal';
 import type { VNode } from 'preact';
 import { get } from '../api.js';
 import { bytes, counted, number, time, unknown } from '../format.js';

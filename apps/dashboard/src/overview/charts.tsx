@@ -1,4 +1,4 @@
-import type { ClusterHistory } from '@raft/admin-http';
+import type { ClusterHistory } from '@raft/admin-http/internal';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import uPlot from 'uplot';

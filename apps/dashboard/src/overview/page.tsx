@@ -1,4 +1,5 @@
-import type { ClusterHistory, ClusterView } from '@raft/admin-http';
+import type { ClusterView } from '@raft/admin-http';
+import type { ClusterHistory } from '@raft/admin-http/internal';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { slowWriteMs, writeLatencyOf } from '../../../../packages/admin-http/src/cluster/latency.js';

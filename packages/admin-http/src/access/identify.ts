@@ -1,4 +1,5 @@
-import type { AccessControl, AccessRequest, GrantedRole, Role, UserAccessRequest } from '@raft/security';
+import type { AccessControl, AccessRequest, GrantedRole, Role } from '@raft/security';
+import type { UserAccessRequest } from '@raft/security/internal';
 import type { AnyNode } from '../node.js';
 
 export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate'>;

@@ -1,6 +1,6 @@
 import { type LogEntry, RaftError } from '@raft/core';
 import { maxCommandBytesOf } from '@raft/core/internal';
-import { leaderUrlOf } from '@raft/middleware';
+import { leaderUrlOf } from '@raft/middleware/internal';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
 import { rewordedAdvice } from '../cluster/words.js';

@@ -2,14 +2,9 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { invalidArgument } from '@raft/core/internal';
-import { replaceDurably } from '@raft/core/storage';
-import {
-  type CertificateAndKey,
-  type CertificateDetails,
-  readCertificateFile,
-  revokeCertificates,
-} from '@raft/security';
+import { invalidArgument, replaceDurably } from '@raft/core/internal';
+import { type CertificateAndKey, type CertificateDetails, revokeCertificates } from '@raft/security';
+import { readCertificateFile } from '@raft/security/internal';
 import { checkWritable } from '../files.js';
 import type { Invocation } from '../invocation.js';
 import { replacedFiles } from './replaced.js';

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { invalidArgument } from '@raft/core/internal';
-import { makeDirectoryDurably } from '@raft/core/storage';
+import { invalidArgument, makeDirectoryDurably } from '@raft/core/internal';
 import {
   type CertificateAndKey,
   createAuthority,
@@ -10,11 +9,11 @@ import {
   inspectCertificates,
   issueCertificate,
   issueClientCertificate,
-  readCertificateFile,
   renewCertificate,
   roles,
   writeCertificateFiles,
 } from '@raft/security';
+import { readCertificateFile } from '@raft/security/internal';
 import { type Command, Option } from 'commander';
 import { keepReplaced } from '../certs/replaced.js';
 import { revoke } from '../certs/revoke.js';

@@ -1,8 +1,7 @@
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { maxKeyBytes } from '@raft/kv';
 import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
-import { writeInParts } from '@raft/kv/internal';
+import { maxKeyBytes, writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';
 import type { IKeyValue } from 'etcd3';
 import { EtcdSource, type SourceFlags } from '../etcd-source.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { forOperators } from '@raft/config';
+import { forOperators } from '@raft/config/internal';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type Command, Option } from 'commander';

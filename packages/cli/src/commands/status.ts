@@ -1,5 +1,6 @@
-import { type ClusterProblem, type ClusterView, writeLatencyOf } from '@raft/admin-http';
-import { forOperators } from '@raft/config';
+import type { ClusterProblem, ClusterView } from '@raft/admin-http';
+import { writeLatencyOf } from '@raft/admin-http/internal';
+import { forOperators } from '@raft/config/internal';
 import type { MachineInfo } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';

@@ -1,6 +1,7 @@
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { readCertificateFile, type TlsFilesOptions, tlsFiles } from '@raft/security';
+import { type TlsFilesOptions, tlsFiles } from '@raft/security';
+import { readCertificateFile } from '@raft/security/internal';
 import type { Io } from '../io.js';
 import { withPassphraseVariable } from '../released-wording.js';
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
+import { makeDirectoryDurably, replaceDurably } from '@raft/core/internal';
 import { levelStorage } from '@raft/storage-level';
 import { saysStoreIsInUse } from '../released-wording.js';
 import { isMember, isObject, type MemberConfig } from './members.js';

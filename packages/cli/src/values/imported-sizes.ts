@@ -1,7 +1,7 @@
 /** What an import says about keys and values that are too large. */
 
 import { invalidArgument } from '@raft/core/internal';
-import { maxKeyBytes } from '@raft/kv';
+import { maxKeyBytes } from '@raft/kv/internal';
 import { keys, type MapUse } from '../map.js';
 import type { Terminal } from '../output/terminal.js';
 import type { Pair } from './export-file.js';

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ApplyOptions } from '@raft/core';
 import { lateLoad } from '@raft/core/internal';
-import type { CommandTraces, Instrumentation } from '@raft/observability';
+import type { Instrumentation } from '@raft/observability';
+import type { CommandTraces } from '@raft/observability/internal';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { AnyConfiguredNode, Companion, MetricsPage } from './companion.js';
 import { load } from './packages.js';

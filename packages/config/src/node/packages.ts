@@ -74,7 +74,10 @@ const packages = {
     by: 'discovery.type: other than static',
   },
   '@raft/observability': {
-    load: () => import('@raft/observability').catch(rethrow),
+    load: async () => ({
+      ...(await import('@raft/observability').catch(rethrow)),
+      ...(await import('@raft/observability/internal').catch(rethrow)),
+    }),
     isNamed: ({ observability: { metrics, tracing } }) => metrics.enabled || tracing.enabled,
     by: 'observability.metrics.enabled or observability.tracing.enabled: true',
   },
@@ -84,12 +87,18 @@ const packages = {
     by: 'observability.metrics.enabled or observability.tracing.enabled: true',
   },
   '@raft/admin-http': {
-    load: () => import('@raft/admin-http').catch(rethrow),
+    load: async () => ({
+      ...(await import('@raft/admin-http').catch(rethrow)),
+      ...(await import('@raft/admin-http/internal').catch(rethrow)),
+    }),
     isNamed: ({ admin_api }) => admin_api.enabled,
     by: 'admin_api.enabled: true',
   },
   '@raft/etcd-api': {
-    load: () => import('@raft/etcd-api').catch(rethrow),
+    load: async () => ({
+      ...(await import('@raft/etcd-api').catch(rethrow)),
+      ...(await import('@raft/etcd-api/internal').catch(rethrow)),
+    }),
     isNamed: ({ etcd_api }) => etcd_api.enabled,
     by: 'etcd_api.enabled: true',
   },

@@ -5,12 +5,6 @@
 
 export { registration } from './registration.js';
 export {
-  type Registrar,
-  RegistrationKeeper,
-  type RegistrationKeeperOptions,
-  type Renewal,
-} from './registration-keeper.js';
-export {
   pause,
   type RegistryBackend,
   type RegistryOptions,

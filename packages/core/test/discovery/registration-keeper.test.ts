@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Line, recordingLogger } from '../../../../tooling/vitest/recording-logger.ts';
-import { RegistrationKeeper, type Renewal } from '../../src/discovery/index.js';
+import { RegistrationKeeper, type Renewal } from '../../src/discovery/registration-keeper.js';
 
 const self = { id: 'a', address: '127.0.0.1', port: 7_000 };
 const { signal } = new AbortController();

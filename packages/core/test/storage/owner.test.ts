@@ -2,7 +2,8 @@ import { closeSync, existsSync, mkdtempSync, openSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { own, StoreErrors } from '../../src/storage/index.js';
+import { StoreErrors } from '../../src/storage/index.js';
+import { own } from '../../src/storage/owner.js';
 
 const errors = new StoreErrors({ store: 'test storage', place: 'here' });
 

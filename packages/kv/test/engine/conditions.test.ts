@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
-import { jsonEqual } from '../../src/index.ts';
+import { jsonEqual } from '../../src/json.js';
 
 describe('a condition', () => {
   /** Whether each operator holds when the stored value is less than, equal to, and greater than the operand. */

@@ -1,6 +1,6 @@
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError, RaftNode } from '@raft/core';
-import { storeTypesIn } from '@raft/core/storage';
+import { storeTypesIn } from '@raft/core/internal';
 import { type MemberSettings, storageOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf, serverProfileOf } from './profile.js';

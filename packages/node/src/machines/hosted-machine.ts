@@ -7,7 +7,6 @@ import {
   RaftError,
   type SnapshotContext,
   type StateMachine,
-  startStream,
   type WatchContext,
   type Watcher,
 } from '@raft/core';
@@ -24,6 +23,7 @@ import {
   methodTypeProblems,
   type OwnCall,
   RestoreStream,
+  startStream,
   type Trials,
   thrownByPart,
   UnknownCommand,

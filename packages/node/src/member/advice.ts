@@ -1,4 +1,4 @@
-import { forOperators } from '@raft/config';
+import { forOperators } from '@raft/config/internal';
 import type { RaftError } from '@raft/core';
 import { withoutConfigFile } from '../released-wording.js';
 

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { AdminServer } from '@raft/admin-http';
-import { type ConfiguredNode, describeConfig, forOperators } from '@raft/config';
+import type { ConfiguredNode } from '@raft/config';
+import { describeConfig, forOperators } from '@raft/config/internal';
 import { lateLoad } from '@raft/core/internal';
 import type { FramedSocket } from '../local/socket.js';
 

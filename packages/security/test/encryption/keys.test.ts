@@ -1,5 +1,6 @@
 import { memoryStorage, type Storage } from '@raft/core';
-import { type EncryptedStorageOptions, encryptedStorage, encryptionKeyId, parseEncryptionKey } from '@raft/security';
+import { type EncryptedStorageOptions, encryptedStorage, encryptionKeyId } from '@raft/security';
+import { parseEncryptionKey } from '@raft/security/internal';
 import { describe, expect, it } from 'vitest';
 import { contentsOf, lastKey, text } from '../support/records.js';
 import { watchedStorage } from '../support/watched-storage.js';

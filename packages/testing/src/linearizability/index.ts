@@ -1,4 +1,3 @@
-export { canonical } from './canonical.js';
 export {
   assertLinearizable,
   type CheckOptions,
@@ -29,4 +28,3 @@ export type { CompletedOperation, FailedOperation, IndeterminateOperation, Opera
 export { HistoryRecorder, type PendingOperation } from './recorder.js';
 export type { Limits } from './search.js';
 export type { Start } from './start.js';
-export { timeline } from './timeline.js';

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { canonical } from '../linearizability/index.js';
+import { canonical } from '../linearizability/canonical.js';
 import type { StateMachineSubject } from './subject.js';
 
 interface Queried<Q, A> {

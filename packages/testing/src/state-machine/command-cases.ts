@@ -1,6 +1,5 @@
 import { CommandRejected, RaftError, type StateMachine } from '@raft/core';
-import { display } from '../linearizability/canonical.js';
-import { canonical } from '../linearizability/index.js';
+import { canonical, display } from '../linearizability/canonical.js';
 import { answerOf, difference } from './answers.js';
 import { type Cases, commandsPerCase, type Samples } from './samples.js';
 import { withShiftedClock } from './shifted-clock.js';

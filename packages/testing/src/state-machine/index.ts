@@ -1,4 +1,4 @@
-export { nodeTestRunner, type TestRunner } from '../storage/runner.js';
+export type { TestRunner } from '../storage/runner.js';
 export { stateMachineConformance } from './conformance.js';
 export { type SimulatedFailure, type SimulateOptions, type SimulateResult, simulate } from './simulate.js';
 export type { StateMachineSubject } from './subject.js';

@@ -4,9 +4,9 @@ import {
   type EntryContext,
   type SnapshotContext,
   type StateMachine,
-  startStream,
 } from '@raft/core';
-import { canonical } from '../linearizability/index.js';
+import { startStream } from '@raft/core/internal';
+import { canonical } from '../linearizability/canonical.js';
 import type { Host } from '../simulator/model.js';
 import type { SimulatedMachine, SimulatedProcess } from '../simulator/run.js';
 import { answersOf, difference, hashOf } from './answers.js';

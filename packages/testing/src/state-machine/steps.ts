@@ -1,7 +1,7 @@
 import { isUint8Array } from 'node:util/types';
-import { CommandRejected, RaftError, type StateMachine, startStream } from '@raft/core';
-import { display } from '../linearizability/canonical.js';
-import { canonical } from '../linearizability/index.js';
+import { CommandRejected, RaftError, type StateMachine } from '@raft/core';
+import { startStream } from '@raft/core/internal';
+import { canonical, display } from '../linearizability/canonical.js';
 import { difference } from './answers.js';
 import { contextOf } from './subject.js';
 

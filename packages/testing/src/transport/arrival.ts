@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { inspect, types } from 'node:util';
-import { EntryBlock, laneOf, type Message } from '@raft/core';
+import { EntryBlock, type Message } from '@raft/core';
+import { laneOf } from '@raft/core/internal';
 import { messageIn } from './messages.js';
 import type { TestNode } from './test-node.js';
 

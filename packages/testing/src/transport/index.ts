@@ -1,10 +1,4 @@
-export { nodeTestRunner, type TestRunner } from '../storage/runner.js';
+export type { TestRunner } from '../storage/runner.js';
 export { type CertificateTools, makeCertificates, type TestCertificates } from './certificates.js';
 export { transportConformance } from './conformance.js';
 export type { TransportCapabilities, TransportConformance, TransportFixture, TransportSettings } from './fixture.js';
-export { type MatrixSettings, type TransportMatrix, transportMatrix } from './matrix.js';
-export { heartbeat, plain, sampleMessages, snapshotChunk } from './messages.js';
-export { RecordingLogger } from './recording-logger.js';
-export { Signal } from './signal.js';
-export { type ProxyTarget, TcpProxy } from './tcp-proxy.js';
-export { type Reachability, type Received, TestNode, type TestNodeOptions } from './test-node.js';

@@ -1,4 +1,5 @@
-import { type Configuration, EntryBlock, type Lane, type Message, type MessageType } from '@raft/core';
+import { type Configuration, EntryBlock, type Message, type MessageType } from '@raft/core';
+import type { Lane } from '@raft/core/internal';
 
 const times = { clusterTime: 1_234.5, wallTime: 1_700_000_000_000 };
 

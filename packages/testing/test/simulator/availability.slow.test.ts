@@ -1,7 +1,7 @@
 import * as engine from '@raft/core';
 import { expect, it } from 'vitest';
 import { changes } from '../../src/simulator/availability/changes.js';
-import { runAvailability } from '../../src/simulator/index.js';
+import { runAvailability } from '../../src/simulator/availability/run-availability.js';
 
 const seeds = Array.from({ length: Number(process.env.RAFT_AVAILABILITY_SEEDS ?? 2) }, (_, i) => i + 1);
 

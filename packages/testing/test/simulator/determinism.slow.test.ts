@@ -2,7 +2,7 @@ import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../../tooling/vitest/rounds.ts';
-import { runSeed } from '../../src/simulator/index.js';
+import { runSeed } from '../../src/simulator/run-seed.js';
 
 const plan = { safetyMs: rounds(60_000) };
 

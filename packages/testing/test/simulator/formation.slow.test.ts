@@ -2,7 +2,7 @@ import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../../tooling/vitest/rounds.ts';
-import { runFormation } from '../../src/simulator/index.js';
+import { runFormation } from '../../src/simulator/formation/run-formation.js';
 
 const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? rounds(8));
 

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { queryObjects } from 'node:v8';
 import * as engine from '@raft/core';
 import { expect, it } from 'vitest';
-import { runSeed } from '../../src/simulator/index.js';
+import { runSeed } from '../../src/simulator/run-seed.js';
 import { SimulatedWorld } from '../../src/simulator/world.js';
 
 it('finished seeds do not accumulate in memory', { timeout: 120_000 }, async () => {

@@ -1,6 +1,9 @@
 import * as core from '@raft/core';
 import { expect, it } from 'vitest';
-import { describeFailure, type EngineModule, runSeed, shrink } from '../../src/simulator/index.js';
+import type { EngineModule } from '../../src/simulator/engine/core.js';
+import { describeFailure } from '../../src/simulator/report/failure.js';
+import { runSeed } from '../../src/simulator/run-seed.js';
+import { shrink } from '../../src/simulator/shrink.js';
 
 /** An engine whose writes are never synced, whatever it asks of itself. */
 class ForgetfulNode<C, R, Q, A> extends core.RaftNode<C, R, Q, A> {

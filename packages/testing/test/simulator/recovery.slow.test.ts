@@ -1,6 +1,7 @@
 import * as engine from '@raft/core';
 import { expect, it } from 'vitest';
-import { planFor, runSeed } from '../../src/simulator/index.js';
+import { planFor } from '../../src/simulator/draw-plan.js';
+import { runSeed } from '../../src/simulator/run-seed.js';
 
 it.each([
   ['recovers a cluster from the storage of a survivor', ['recoveries'], 'recoveries'],

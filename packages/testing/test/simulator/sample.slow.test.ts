@@ -1,7 +1,8 @@
 import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
-import { type Coverage, coverageNames, emptyCoverage, runSeed } from '../../src/simulator/index.js';
+import { type Coverage, coverageNames, emptyCoverage } from '../../src/simulator/engine/coverage.js';
+import { runSeed } from '../../src/simulator/run-seed.js';
 
 /** A small part of what `npm run sim` does. */
 it('finds nothing in twelve short seeds, and exercises much', async () => {

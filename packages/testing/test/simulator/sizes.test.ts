@@ -1,7 +1,7 @@
 import * as engine from '@raft/core';
 import { expect, it } from 'vitest';
-import { planFor, runSeed } from '../../src/simulator/index.js';
-import { objects } from '../../src/simulator/run-seed.js';
+import { planFor } from '../../src/simulator/draw-plan.js';
+import { objects, runSeed } from '../../src/simulator/run-seed.js';
 
 it.each([1, 1_234, 700_001])('25 seeds from %d have seven voters, nine voters, and many learners', (from) => {
   const plans = Array.from({ length: 25 }, (_, i) => planFor(from + i));

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { emptyCoverage, type SeedReport, summarise } from '../../src/simulator/index.js';
+import { emptyCoverage } from '../../src/simulator/engine/coverage.js';
+import { type SeedReport, summarise } from '../../src/simulator/report/summary.js';
 
 function report(seed: number, change: Partial<SeedReport> = {}): SeedReport {
   const coverage = { ...emptyCoverage(), crashes: 2 };

@@ -10,8 +10,8 @@ import {
   type ServiceError,
 } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
-import type { Received, TestNode } from '@raft/testing/transport';
-import { protoFile } from '@raft/wire';
+import type { Received, TestNode } from '@raft/testing/internal';
+import { protoFile } from '@raft/wire/internal';
 
 type Plain = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,4 @@
-import { TestNode } from '@raft/testing/transport';
+import { TestNode } from '@raft/testing/internal';
 import { onTestFinished } from 'vitest';
 import { type GrpcTransportOptions, grpcTransport } from '../../src/index.js';
 

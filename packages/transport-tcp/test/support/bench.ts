@@ -1,5 +1,5 @@
 import { systemClock } from '@raft/core';
-import { RecordingLogger, TestNode, type TestNodeOptions } from '@raft/testing/transport';
+import { RecordingLogger, TestNode, type TestNodeOptions } from '@raft/testing/internal';
 import { FrameKind } from '@raft/wire/transport';
 import { onTestFinished } from 'vitest';
 import { type TcpTransportOptions, tcpTransport } from '../../src/index.js';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { Signal } from '@raft/testing/transport';
+import { Signal } from '@raft/testing/internal';
 import {
   decodeHandshake,
   decodeHandshakeReply,
@@ -8,7 +8,7 @@ import {
   encodeHandshakeReply,
   type Handshake,
   type HandshakeReply,
-} from '@raft/wire';
+} from '@raft/wire/internal';
 import { type Frame, FrameKind } from '@raft/wire/transport';
 import { FrameReader } from '../../src/frame-reader.js';
 import { encodeFrame } from './encode-frame.js';

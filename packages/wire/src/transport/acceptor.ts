@@ -1,4 +1,5 @@
-import type { Lane, Message, PeerAddress, Sender } from '@raft/core';
+import type { Message, PeerAddress, Sender } from '@raft/core';
+import type { Lane } from '@raft/core/internal';
 import type { Handshake } from '../handshake/handshake.js';
 import { checkHandshake, type HandshakeResult } from '../handshake/rules.js';
 import type { Connection, ConnectionEvents } from './carrier.js';

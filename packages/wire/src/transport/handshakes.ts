@@ -1,4 +1,4 @@
-import type { Lane } from '@raft/core';
+import type { Lane } from '@raft/core/internal';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
 import { supportedVersions } from '../handshake/handshake.js';

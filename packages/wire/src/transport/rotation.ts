@@ -1,4 +1,5 @@
-import type { Lane, Timer, TransportContext } from '@raft/core';
+import type { Timer, TransportContext } from '@raft/core';
+import type { Lane } from '@raft/core/internal';
 import { reportCertificateProblems } from './certificate-check.js';
 import type { TransportSettings } from './options.js';
 import { onCredentialsChange } from './tls.js';

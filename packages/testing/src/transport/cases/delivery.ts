@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { laneOf } from '@raft/core';
+import { laneOf } from '@raft/core/internal';
 import { assertCarries } from '../arrival.js';
 import { messageVariants } from '../message-variants.js';
 import { heartbeat, plain, sampleMessages, snapshotChunk } from '../messages.js';

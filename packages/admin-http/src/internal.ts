@@ -1,0 +1,9 @@
+/**
+ * What other `@raft/*` packages and the tooling need beyond this package's public API.
+ * @internal
+ * @module
+ */
+
+export { admitter } from './access/admit.js';
+export { writeLatencyOf } from './cluster/latency.js';
+export type { ClusterHistory, MemberLog } from './cluster/types.js';

@@ -1,0 +1,10 @@
+/**
+ * What other `@raft/*` packages and the tooling need beyond this package's public API.
+ * @internal
+ * @module
+ */
+
+export type { UserAccessRequest } from './access/access-control.js';
+export { credentialRoleOf } from './access/certificate-role.js';
+export { readCertificateFile } from './certificates/read-files.js';
+export { parseEncryptionKey } from './encryption/key.js';
