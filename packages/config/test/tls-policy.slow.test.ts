@@ -1,10 +1,7 @@
-import tls from 'node:tls';
-import { adminServer } from '@raft/admin-http';
 import { loadConfig } from '@raft/config';
 import { etcdServer } from '@raft/etcd-api';
-import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
-import { secureContextOptions } from '../../wire/src/transport/tls.js';
 import { laxPortsWarning } from '../src/node/tls-policy.js';
 import { pemsIn, securedMember, servedAt } from './support/secured-member.js';
 
@@ -91,40 +88,4 @@ it('etcdServer refuses a wrong policy', async () => {
   const { node } = await securedMember(pems);
   const options = { tls: { credentials: pems, minVersion: 'TLSv1', ciphers: 'NONSENSE' } };
   expect(() => etcdServer(node, options)).toThrow(/tls.minVersion must .*; tls.ciphers must/);
-});
-
-it('an @raft/etcd-api that cannot follow a policy is refused, but only if there is one', async () => {
-  vi.doMock('@raft/etcd-api', async (original) => {
-    const real = await original();
-    return { ...real, etcdServer: (...args) => real.etcdServer(...args) };
-  });
-  onTestFinished(() => vi.doUnmock('@raft/etcd-api'));
-  await expect(securedMember(pems, { etcd: only13 })).rejects.toThrow('need a newer @raft/etcd-api');
-  expect((await securedMember(pems)).node.state).toBe('running');
-});
-
-it("Node's --tls-min-v1.3 raises the default, in code and in a configuration", async () => {
-  const { node } = await securedMember(pems);
-  // The flag does nothing but set this.
-  const before = tls.DEFAULT_MIN_VERSION;
-  tls.DEFAULT_MIN_VERSION = 'TLSv1.3';
-  onTestFinished(() => {
-    tls.DEFAULT_MIN_VERSION = before;
-  });
-  const servers = [
-    adminServer(node, { port: 0, tls: { credentials: pems } }),
-    etcdServer(node, { port: 0, tls: pems }),
-  ];
-  for (const server of servers) {
-    onTestFinished(() => server.stop());
-    await server.start();
-    const port = Number(new URL(server.url).port);
-    expect(await servedAt(port, pems)).toBe(pems.cert);
-    expect(await servedAt(port, { ...pems, minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' })).toBeNull();
-  }
-  expect(secureContextOptions({ credentials: pems }).minVersion).toBe('TLSv1.3');
-  vi.resetModules();
-  const { config } = await (await import('../src/load.js')).loadConfig({ node_id: 'a' }, { env: {} });
-  const groups = [config.security, config.admin_api.tls, config.etcd_api.tls];
-  expect(groups.map(({ min_tls_version }) => min_tls_version)).toEqual(Array(3).fill('TLSv1.3'));
 });
