@@ -27,7 +27,9 @@ export interface NodeStatus {
   };
   readonly stats: Stats;
   readonly cluster: ClusterInfo;
-  /** The size limit of a command on this node. Absent from a node of 0.12.0 or older. */
+  /** The node's release: 14 for 0.14. 0.13.0 sends none. */
+  readonly release?: number;
+  /** The size limit of a command on this node. */
   readonly maxCommandBytes?: number | undefined;
 }
 

@@ -3,7 +3,8 @@ import { isIP, type LookupFunction, type Socket } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { RaftError, type RaftErrorJson } from '@raft/core';
 import { agentFor, proxyFor } from '@raft/core/extensions';
-import { clientProtocol, type Names, soon } from '@raft/wire/client';
+import { releaseNumber } from '@raft/core/internal';
+import { clientProtocol, type Names, releaseHeader, soon } from '@raft/wire/client';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
@@ -55,7 +56,7 @@ function handshake(url: string, { tls = {}, token, codec }: Settings, lookup: Lo
   const servername = 'servername' in others ? expecting(others.servername) : {};
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
     ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
-    headers: { ...authorizationOf(typeof token === 'function' ? token() : token) },
+    headers: { [releaseHeader]: String(releaseNumber), ...authorizationOf(typeof token === 'function' ? token() : token) },
     ...(proxyFor(url) ? { agent: agentFor(url) } : { lookup }),
     perMessageDeflate: false,
     // No size limit, because the state machine decides how large a result is.

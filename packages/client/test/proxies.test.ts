@@ -75,7 +75,7 @@ describe('attempts that get no response', () => {
         index: 0,
         members: 3,
         urls: endpoints,
-        maxCommandBytes: 1024,
+        release: 14,
       };
       const attempt = { url, isOpen: true, failed, answer: () => frame(JSON.stringify([['status', status]])) };
       attempt.isExtra = attempts.some(({ isOpen }) => isOpen);

@@ -3,7 +3,8 @@ import type { Duplex } from 'node:stream';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import type { ByteBudget } from '@raft/core/internal';
-import { clientProtocol, isBinaryFrame } from '@raft/wire/client';
+import { isTooOld, tooOldError } from '@raft/core/internal';
+import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes } from '../api.js';
@@ -93,6 +94,8 @@ export class ClientGateway {
       const what = `this node supports only the subprotocol ${clientProtocol}; upgrade the node or the client`;
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', what);
     }
+    const release = headers.get(releaseHeader);
+    if (release !== null && isTooOld(Number(release))) throw tooOldError('the client');
     const credentials = credentialsOf(headers, callerOf(message));
     const validUntil = validUntilOf(credentials, message);
     const identities = this.#identities;

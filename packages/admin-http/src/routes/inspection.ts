@@ -1,5 +1,5 @@
 import { type LogEntry, RaftError } from '@raft/core';
-import { maxCommandBytesOf } from '@raft/core/internal';
+import { maxCommandBytesOf, releaseNumber } from '@raft/core/internal';
 import { leaderUrlOf } from '@raft/middleware/internal';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
@@ -36,6 +36,7 @@ export const inspectionRoutes: readonly Route[] = [
         node: { nodeId, clusterId, state, role, term, leader, isLeader },
         stats: isUser ? withoutSize : stats,
         cluster: { ...cluster, ...(warnings && { warnings }) },
+        release: releaseNumber,
         maxCommandBytes: maxCommandBytesOf(node),
       };
     },
@@ -118,7 +119,6 @@ export const inspectionRoutes: readonly Route[] = [
     summary: 'Reloads the configuration, and applies all changes to live keys or none.',
     handle: async ({ options }) => (await withConfig(options, 'reload', 'reload')) ?? {},
   }),
-  // A route of its own: a node of an earlier release would ignore a flag, and reload.
   route('POST /config/check', {
     role: 'admin',
     summary: 'Reads the configuration and reports what a reload would do. Changes nothing.',

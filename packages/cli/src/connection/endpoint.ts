@@ -1,7 +1,7 @@
 import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument, isTooOld, tooOldError } from '@raft/core/internal';
 import { closedOnPlainHttp, prefixIn } from '../released-wording.js';
 
 const defaultPort = 8080;
@@ -48,8 +48,16 @@ export interface Reached {
 /** Errors that another path on the same server would not avoid. */
 const finalCodes = ['RAFT_CONNECTION_FAILED', 'RAFT_UNAUTHENTICATED', 'RAFT_FORBIDDEN', 'RAFT_RATE_LIMITED'];
 
-/** Gets a node's status. If the URL has no path, tries the root, and then the node's prefix. */
+/** Gets a node's status, and rejects a node whose release is too old. */
 export async function reach(url: string, clientAt: (url: string) => AdminClient): Promise<Reached> {
+  const reached = await locate(url, clientAt);
+  const { release, maxCommandBytes, node } = reached.status;
+  if (isTooOld(release, maxCommandBytes === undefined)) throw tooOldError(`member ${node.nodeId}`);
+  return reached;
+}
+
+/** If the URL has no path, tries the root, and then the node's prefix. */
+async function locate(url: string, clientAt: (url: string) => AdminClient): Promise<Reached> {
   const client = clientAt(url);
   if (new URL(url).pathname !== '/') return { client, status: await client.status() };
   let rootError: RaftError | undefined;

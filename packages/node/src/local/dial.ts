@@ -1,6 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
+import { releaseNumber } from '@raft/core/internal';
 import { realNow } from '@raft/wire/client';
 import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';
 import { portWire } from './port.js';
@@ -51,7 +52,7 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     if (port !== undefined) return portWire(port, events);
     const { socket, established } = connectTo(dir);
     const framed = new FramedSocket(socket, { established });
-    framed.notify({ ...hello, type: 'hello', wasServed, canTakeOver: own.prepare !== undefined });
+    framed.notify({ ...hello, type: 'hello', release: releaseNumber, wasServed, canTakeOver: own.prepare !== undefined });
     void established.then((isMember) => {
       if (!isMember) return;
       own.waitsFor?.(unresponsive);

@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import { type Client, localClient } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
+import { releaseNumber } from '@raft/core/internal';
 import { readRecord } from '../directory/record.js';
 import { connectTo } from './address.js';
 import { localDial } from './dial.js';
@@ -21,21 +22,15 @@ export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
       reject(new RaftError('RAFT_CONNECTION_FAILED', `the member in ${dir} ${problemOf(dir, socket.errored)}`));
     });
     framed.onFrame = (frame) => {
-      const [[, { code, message }]] = JSON.parse(frame);
-      // Version 0.2.0 mistakes the CLI for a process that wants to share the member.
-      const isOld = code === undefined || code === 'RAFT_INVALID_CONFIG';
-      fail(
-        isOld
-          ? 'runs a release without --dir: upgrade it, or set adminPort and use --endpoint'
-          : `cannot serve: ${message}`,
-      );
+      const [[, { message }]] = JSON.parse(frame);
+      fail(`cannot serve: ${message}`);
     };
     framed.onNotice = ({ type }) => {
       if (type !== 'admin') return;
       clearTimeout(timer);
       resolve(socket.removeAllListeners('data'));
     };
-    framed.notify({ ...hello, type: 'hello', canTakeOver: false, visit: 'admin' });
+    framed.notify({ ...hello, type: 'hello', release: releaseNumber, canTakeOver: false, visit: 'admin' });
   });
 }
 

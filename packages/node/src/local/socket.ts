@@ -16,18 +16,19 @@ import type { Profile } from '../directory/profile.js';
 /** The first frame of a client. */
 export interface Hello {
   readonly type: 'hello';
+  /** The client's release: 14 for 0.14. 0.13.0 sends none. */
+  readonly release?: number;
   /** The options that all processes of a directory must agree on. */
   readonly id: string | null;
   readonly hasStateMachine: boolean;
   readonly resultsInCodec: boolean;
   /** Whether the client's process can take the member over, and so responds to a `prepare` notice. */
   readonly canTakeOver: boolean;
-  /** `profile` and `pid` are absent from version 0.2.0, and from the connection that renews leases. */
+  /** `profile` and `pid` are absent from the CLI, and from the connection that renews leases. */
   readonly profile?: Profile;
   readonly pid?: number;
   /**
-   * Describes the state machine code that this process would run if it took over the member; null if unknown. Absent up
-   * to version 0.3.0.
+   * Describes the state machine code that this process would run if it took over the member; null if unknown.
    */
   readonly code?: MachineCode | null;
   /** For a worker of `node:cluster`, as under pm2: the process id of its primary. */

@@ -4,6 +4,8 @@ import type { MessagePort } from 'node:worker_threads';
 import { ClientServer } from '@raft/client-server';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError } from '@raft/core';
+import { isTooOld, tooOldError } from '@raft/core/internal';
+import { leastVersion } from '@raft/kv/internal';
 import { conflictWithRunning, servesMore } from '../directory/conflicts.js';
 import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';
@@ -122,6 +124,7 @@ export class LocalServer {
     });
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
+      if (isTooOld(hello.release, predates0130(hello))) return framed.reject(tooOldError('this process'));
       if (hello.visit === 'admin') return void this.#admin.accept(framed);
       if (hello.visit === 'map') return this.#whenOpen(socket, () => void this.#serve(framed, hello));
       const problem = mismatchOf(this.#plan, hello) ?? this.#conflictWith(hello);
@@ -174,6 +177,12 @@ async function isWilling(sharer: FramedSocket, signal: AbortSignal): Promise<boo
   const gone = once(sharer.socket, 'close', { signal }).catch(() => {});
   sharer.notify({ type: 'prepare' });
   return (await Promise.race([answer, gone])) === true;
+}
+
+/** Only the code that a process could take the member over with tells that, and only up to release 0.6.0. */
+function predates0130({ canTakeOver, code, hasStateMachine }: Hello): boolean {
+  if (!canTakeOver || code === null) return false;
+  return code === undefined || (!hasStateMachine && code.applicationVersion < leastVersion);
 }
 
 function mismatchOf({ hello: own }: MemberPlan, other: Hello): string | null {

@@ -43,6 +43,7 @@ export function decodeHandshake(bytes: Uint8Array): Handshake {
     requireText(wire.channel, 'channel', wireLimits.channelLength);
     return {
       versions: { min: minVersion, max: maxVersion },
+      ...(wire.release !== 0 && { release: wire.release }),
       features,
       clusterId,
       nodeId,
@@ -76,6 +77,7 @@ export function decodeHandshakeReply(bytes: Uint8Array): HandshakeReply {
     checkIdentity(wire);
     return {
       version,
+      ...(wire.release !== 0 && { release: wire.release }),
       features,
       clusterId,
       nodeId,

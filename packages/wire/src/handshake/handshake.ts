@@ -20,6 +20,8 @@ export const supportedVersions: VersionRange = Object.freeze({ min: 1, max: 1 })
 /** The dialler's first frame on a connection. */
 export interface Handshake {
   readonly versions: VersionRange;
+  /** The dialler's release: 14 for 0.14. 0.13.0 sends none. */
+  readonly release?: number;
   /** Optional features. A feature is used if both sides advertise it; unknown ones are ignored. */
   readonly features: readonly string[];
   readonly clusterId: string;
@@ -45,6 +47,8 @@ export interface Handshake {
 export interface HandshakeReply {
   /** The negotiated version; 0 in a rejection. */
   readonly version: number;
+  /** As in the handshake. */
+  readonly release?: number;
   readonly features: readonly string[];
   readonly clusterId: string;
   readonly nodeId: string;
@@ -58,7 +62,7 @@ export interface HandshakeReply {
 }
 
 /**
- * `version`: no common version. `cluster`: another cluster. `target`: not the expected node. `identity`: both ends have
+ * `version`: no common version, or a release that is too old. `cluster`: another cluster. `target`: not the expected node. `identity`: both ends have
  * the same node id. `limit`: too many connections. `authentication`: the other side failed to authenticate. `other`: a
  * reason unknown to this version.
  */

@@ -1,4 +1,4 @@
-import type { Lane } from '@raft/core/internal';
+import { type Lane, releaseNumber } from '@raft/core/internal';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
 import { supportedVersions } from '../handshake/handshake.js';
@@ -32,6 +32,7 @@ export function helloTo(targetId: string, purpose: Purpose, environment: Environ
   const { context, session } = environment;
   return {
     versions: supportedVersions,
+    release: releaseNumber,
     features: [...features, ...environment.secrets.features],
     ...context.identity,
     ...environment.advertised(),
@@ -48,6 +49,7 @@ export function replyWith(handshakeResult: HandshakeResult, environment: Environ
   const { context, session } = environment;
   return {
     version: handshakeResult.accepted ? handshakeResult.version : 0,
+    release: releaseNumber,
     features: isKeyed(environment.settings) ? [...features, keyedFeature] : features,
     ...context.identity,
     session,
