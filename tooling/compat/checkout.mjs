@@ -54,20 +54,6 @@ export const versionIn = (checkout, folder) =>
   JSON.parse(readFileSync(join(checkout, 'packages', folder, 'package.json'), 'utf8')).version;
 
 /**
- * Whether a checkout has a package. The first release has no remote client, no recipes and no `defineStateMachine`.
- * @param {string} checkout
- * @param {string} name
- */
-export const hasPackage = (checkout, name) => existsSync(join(checkout, 'packages', name, 'package.json'));
-
-/** @param {string} checkout */
-export const hasJoinCluster = async (checkout) =>
-  hasPackage(checkout, 'node') && 'joinCluster' in (await loaderOf(checkout)('node/index'));
-
-/** @param {string} checkout */
-export const hasMachines = (checkout) => existsSync(join(checkout, 'packages/node/src/machines'));
-
-/**
  * The modules that the compatibility tooling imports, by their path in a package.
  * @typedef {{
  *   'admin-http/index': typeof import('@raft/admin-http'),

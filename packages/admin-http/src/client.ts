@@ -240,7 +240,6 @@ function commandFields(command: unknown): object {
     : valueField('command', command);
 }
 
-/** Only fields that are set are sent: older nodes reject those that they do not know. */
 function guarded({ expectedIndex, dryRun, wait }: Waiting = {}): object {
   return {
     ...(expectedIndex !== undefined && { expected_index: expectedIndex }),

@@ -105,9 +105,9 @@ export class Requests {
   }
 
   /**
-   * Whether a response has the headers of a member. An earlier release sends no `memberHeader`, and a proxy may remove it:
-   * then the headers must be those that `/status` has at this URL. During an upgrade, a balancer may give that request
-   * to a member of another release, so only `Cache-Control` is compared.
+   * Whether a response has the headers of a member. A proxy may remove `memberHeader`:
+   * then the headers must be those that `/status` has at this URL. A balancer may give that request
+   * to another member, so only `Cache-Control` is compared.
    */
   async #isMarked({ headers }: Response): Promise<boolean> {
     if (headers.has(memberHeader)) return true;

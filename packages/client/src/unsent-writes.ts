@@ -7,7 +7,7 @@ const reportMs = 250;
 
 /**
  * Reports the writes that have failed before they were ever sent, for the node's metrics. The node itself counts those
- * that it has received. The counts travel in a ping, where older nodes ignore them.
+ * that it has received. The counts travel in a ping.
  */
 export class UnsentWrites {
   readonly #counts = new Map<string, number>();

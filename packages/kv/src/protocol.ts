@@ -20,9 +20,7 @@ export interface WireValue {
   readonly encoding?: 'base64' | 'json';
 }
 
-/**
- * Asks for JSON values as their text, or for null in place of each value. Members of earlier releases ignore `values`.
- */
+/** Asks for JSON values as their text, or for null in place of each value. */
 export type KvTextQuery = KvQuery & { readonly values?: 'text' | 'none' };
 
 export type WireEntry = KvEntry & WireValue;
@@ -113,8 +111,8 @@ export interface KvUsage {
    * member is older than 0.5.
    */
   readonly countedBytes?: number;
-  /** The size of the change history on this member, which the quota does not count. Absent before version 0.3. */
-  readonly historyBytes?: number;
+  /** The size of the change history on this member, which the quota does not count. */
+  readonly historyBytes: number;
   readonly limits: KvLimits;
 }
 
@@ -127,10 +125,7 @@ export interface EtcdQuery {
   readonly [inProcess]?: true;
 }
 
-/**
- * A long scan sets `isGrown` to whether it has raised the `limit` by itself. The page then has `boundsGrown: true`, unless
- * the member is of an earlier release, which ignores the field.
- */
+/** A long scan sets `isGrown` to whether it has raised the `limit` by itself. The page then has `boundsGrown: true`. */
 type KeysQuery = KvTextQuery & { readonly isGrown?: boolean };
 
 export type MapQuery =
@@ -138,7 +133,7 @@ export type MapQuery =
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
   | { readonly type: 'usage' }
-  /** Lists the largest keys, prefixes and queues under `prefix`. Releases up to 0.3 reject this query. */
+  /** Lists the largest keys, prefixes and queues under `prefix`. */
   | { readonly type: 'sizes'; readonly prefix: string }
   | ({ readonly type: 'queue' } & KvQueueQuery & InNamespace)
   | { readonly type: 'access'; readonly [inProcess]?: true }

@@ -16,7 +16,7 @@ export interface Fingerprint {
   add(change: Omit<Change, 'number'>): void;
 }
 
-/** The rules that differ between application versions. `compat/` keeps the earlier rules, to replay old entries. */
+/** The rules that differ between application versions. `legacy/` keeps the earlier rules, to replay old entries. */
 export interface Rules {
   readonly quota: Quota;
   /** Called for each change of the store, for rules that do their own memory accounting. */

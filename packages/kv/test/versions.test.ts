@@ -4,8 +4,8 @@ import { latestVersion, since } from '../src/versions.ts';
 
 const source = new URL('../src/', import.meta.url);
 
-it('outside compat, the code compares a version only with a named one', () => {
-  const files = readdirSync(source, { recursive: true }).filter((file) => /^(?!compat).*\.ts$/.test(file));
+it('outside legacy, the code compares a version only with a named one', () => {
+  const files = readdirSync(source, { recursive: true }).filter((file) => /^(?!legacy).*\.ts$/.test(file));
   const bare = /\b(version|format) (>=?|<=?) [2-9]\b/;
   expect(files.filter((file) => bare.test(readFileSync(new URL(file, source), 'utf8')))).toEqual([]);
 });

@@ -32,7 +32,6 @@ export class PrometheusInstruments implements Instruments {
 
   histogram(name: string, definition: MetricDefinition): Recorder {
     const record = this.#metric(name, definition, QuickHistogram).recorder(this.#common, knownLabels(definition));
-    // A shared registry may hold the histogram of an earlier release, which cannot forget.
     this.#forgetters.set(name, record.forget);
     return record;
   }

@@ -1,7 +1,7 @@
 import type { Stats, Traffic } from '@raft/core';
 import { aliases, type MetricDefinition, type MetricName, metrics } from './catalogue.js';
 import type { Instruments, Reading } from './instruments.js';
-import { jobReadings } from './jobs.js';
+import { type JobFigures, jobReadings } from './jobs.js';
 import { machineReadings } from './machines.js';
 import type { ObservedNode } from './observed-node.js';
 
@@ -126,7 +126,7 @@ export function observeReadings(node: ObservedNode, instruments: Instruments, op
   for (const [name, read] of Object.entries(machineReadings)) {
     add(name, metrics[name as MetricName], () => read(cluster()));
   }
-  const jobs = oncePerScrape(() => ({ figures: node.jobFigures?.() }));
+  const jobs = oncePerScrape(() => ({ figures: node.jobFigures?.() as JobFigures | null | undefined }));
   for (const [name, read] of Object.entries(jobReadings)) {
     add(name, metrics[name as MetricName], () => {
       const { figures } = jobs();

@@ -35,7 +35,7 @@ export function decodeCall<T>(bytes: Uint8Array): T {
   return parse(text, reviversOf(limited));
 }
 
-/** Refuses only a call that cannot fit into memory, because earlier releases serve any smaller one. */
+/** Refuses only a call that cannot fit into memory. */
 function checkRepeats(text: string): void {
   let bytes = 0;
   const count = (fields: unknown): void => {

@@ -15,7 +15,6 @@ const endings = { graceful: [graceful], crash: [crash], mixed: [graceful, gracef
 export const freeStops = {
   machine: async (load) => ({ stateMachine: new (await load('kv/index')).KvStateMachine() }),
   crowdedIn: [],
-  leastVersion: 7,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
     if (round === 'log') await exceedResultBudget(kv);

@@ -19,7 +19,6 @@ import { suspects } from './suspects.mjs';
  * @typedef {object} Workload
  * @property {(load: Loader) => Promise<Pick<import('../stores.mjs').KvNodeOptions, 'stateMachine'>>} machine
  *   The state machine, with its codecs.
- * @property {number} [leastVersion]  The application version of the map that it needs.
  * @property {Round[]} crowdedIn  The rounds in which the node acts as if its session table were crowded.
  * @property {(load: Loader, node: GoldenNode, round: Round) => Promise<object>} write
  *   Returns what the clients would remember, such as ids and tokens.
@@ -28,10 +27,6 @@ import { suspects } from './suspects.mjs';
 
 /** @type {Record<string, Workload>} */
 export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops, freeStops, latestResults };
-
-/** The workloads that a release can run. @param {number} version the application version of its map */
-export const workloadsAt = (version) =>
-  Object.keys(workloads).filter((name) => (workloads[name]?.leastVersion ?? 1) <= version);
 
 /**
  * A workload's data do not depend on the store, so one store is enough.

@@ -13,7 +13,6 @@ import { writeUsers } from './users.mjs';
 export const jobs = {
   machine: async (load) => ({ stateMachine: new (await load('kv/index')).KvStateMachine() }),
   crowdedIn: [],
-  leastVersion: 3,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
     const recipes = await load('coordination/index');

@@ -8,7 +8,6 @@ import { completeJobs, fill, makeRoom } from './queue-steps.mjs';
 export const latestResults = {
   machine: async (load) => ({ stateMachine: new (await load('kv/index')).KvStateMachine() }),
   crowdedIn: [],
-  leastVersion: 8,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
     await kv.setLimits({ quotaBytes: 1_000_000 });

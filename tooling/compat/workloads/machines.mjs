@@ -65,7 +65,6 @@ export const machines = {
     return /** @type {never} */ ({ stateMachine: new MapWithMachines(/** @type {never} */ (parts)) });
   },
   crowdedIn: [],
-  leastVersion: 4,
   async write(load, node, round) {
     const { machineClients } = await load('node/machines/client');
     const { loadMachine, mapMachines } = await load('node/machines/source');

@@ -11,7 +11,6 @@ export const storedRetention = { completed: { maxCount: 2 }, dead: { maxCount: 1
 export const schedules = {
   machine: async (load) => ({ stateMachine: new (await load('kv/index')).KvStateMachine() }),
   crowdedIn: [],
-  leastVersion: 4,
   write: async (load, node, round) => writeSchedules(load, new (await load('kv/index')).KvClient(node), round),
   queries: () => [
     { type: 'range', limit: 10_000 },

@@ -11,7 +11,6 @@ import { longMs } from './recipes.mjs';
 export const stops = {
   machine: async (load) => ({ stateMachine: new (await load('kv/index')).KvStateMachine() }),
   crowdedIn: [],
-  leastVersion: 6,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
     await evictResults(kv, round);

@@ -8,7 +8,6 @@ import { longMs } from './recipes.mjs';
 export const suspects = {
   machine: async (load) => ({ stateMachine: new (await load('kv/index')).KvStateMachine() }),
   crowdedIn: [],
-  leastVersion: 5,
   async write(load, node, round) {
     const kv = new (await load('kv/index')).KvClient(node);
     const { queue, lock } = await load('coordination/index');

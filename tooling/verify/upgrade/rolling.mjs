@@ -1,5 +1,4 @@
 /** Upgrades a three-node cluster of real processes from a release to this checkout, node by node and under writes. */
-import { hasPackage } from '../../compat/checkout.mjs';
 import { Cluster } from '../../processes/cluster.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { startService } from '../../services/index.mjs';
@@ -24,7 +23,7 @@ export const variants = /** @type {const} */ ([
  */
 export async function upgradeCluster(old, variant, log) {
   const server = variant.engine === 'postgres' ? await startService('postgres') : undefined;
-  const settings = { ...variant, checkout: old, dsn: server?.url, usesLeases: hasPackage(old, 'coordination') };
+  const settings = { ...variant, checkout: old, dsn: server?.url };
   /** @type {LoadedCluster | undefined} */
   let cluster;
   try {

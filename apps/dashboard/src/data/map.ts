@@ -1,4 +1,4 @@
-import { post, Rejection } from '../api.js';
+import { post } from '../api.js';
 import { useSession } from '../context.js';
 import { type Polled, usePoll } from '../use-poll.js';
 
@@ -17,9 +17,6 @@ export interface Page {
 }
 
 type Read = <T>(query: object) => Promise<T>;
-
-/** Whether the member has rejected a query as invalid, as an earlier release does with one that it does not know. */
-export const isUnknownQuery = (error: unknown): boolean => error instanceof Rejection && error.status === 400;
 
 /** Repeats the queries of `load`. Without a quorum only the node's own state can be read. */
 export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, revision = 0): Polled<T> {

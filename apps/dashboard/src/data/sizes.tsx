@@ -8,7 +8,6 @@ import { nameOf, queueLink } from '../jobs/requests.js';
 import { Card, Failure, Table } from '../parts.js';
 import { ifEmpty, usePoll } from '../use-poll.js';
 import { dataLink } from './folders.js';
-import { isUnknownQuery } from './map.js';
 
 /** Measuring visits every key, so it is repeated rarely, and not for each letter that is typed. */
 const pauseMs = 30_000;
@@ -38,10 +37,9 @@ export function Sizes({ prefix: typed, revision }: { readonly prefix: string; re
   );
   const rows = (sizes?.parts ?? []).map((part) => row(`${part.kind} ${part.name}`, linkOf(part, prefix), part));
   if (sizes !== undefined && sizes.rest.keys > 0) rows.push(row('rest', 'all others', sizes.rest));
-  const reason = isUnknownQuery(error) ? 'upgrade this member' : messageOf(error);
   return (
     <Card title="Largest" note={sizes ? `${bytes(sizes.bytes)} in all` : ''}>
-      <Failure>{error !== undefined && `The sizes could not be read: ${reason}.`}</Failure>
+      <Failure>{error !== undefined && `The sizes could not be read: ${messageOf(error)}.`}</Failure>
       <Table
         label="Table of sizes"
         head={['Name', 'Size', 'Share', 'Keys']}

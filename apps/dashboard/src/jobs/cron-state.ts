@@ -27,7 +27,7 @@ export const isPaused = ({ parts }: Schedule): boolean => fieldsOf(parts.control
 /** The known ticks that no instance has claimed. */
 export function ticksOf({ parts }: Schedule): number[] {
   const { due, following, claimed } = fieldsOf(parts.state);
-  // An earlier release claims ticks without updating `state`.
+  // In old data, ticks may be claimed that `state` does not show.
   return [due, following]
     .flat()
     .filter(

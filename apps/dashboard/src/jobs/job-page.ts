@@ -1,12 +1,10 @@
-import { isUnknownQuery, useReads } from '../data/map.js';
+import { useReads } from '../data/map.js';
 import type { Polled } from '../use-poll.js';
 import { completedOf, type Job, type QueueRef, type State } from './requests.js';
 
 interface JobPage {
   readonly jobs: readonly Job[];
   readonly next: string | null;
-  /** The member's release cannot list the newest first. */
-  readonly isOutdated?: boolean;
 }
 
 const pageSize = 25;
@@ -22,10 +20,7 @@ export function useJobPage(
   return useReads(
     async (read) => {
       if (state !== 'dead' && state !== 'completed') return read<JobPage>(query);
-      const page = await read<JobPage>({ ...query, read: 'newest' }).catch(async (error: unknown) => {
-        if (!isUnknownQuery(error)) throw error;
-        return { ...(await read<JobPage>(query)), isOutdated: true };
-      });
+      const page = await read<JobPage>({ ...query, read: 'newest' });
       return state === 'dead' ? page : { ...page, jobs: page.jobs.map(completedOf) };
     },
     JSON.stringify(query),

@@ -130,7 +130,6 @@ function Jobs({ queue, state, count, changes, onOpen }: JobsProps): VNode {
   return (
     <>
       <Failure>{error !== undefined && `The jobs could not be read: ${messageOf(error)}.`}</Failure>
-      {page?.isOutdated && <small>Oldest first: upgrade this member to see the newest first.</small>}
       <Table
         label="Table of jobs"
         head={['Id', ...columns, 'Actions']}

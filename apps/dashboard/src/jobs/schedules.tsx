@@ -104,7 +104,7 @@ function Row({ schedule, changes }: { readonly schedule: Schedule; readonly chan
         {name}
         <small>
           {expression === undefined ? (
-            'run by an earlier release, which ignores Pause and Run now'
+            'not run since the upgrade, so its expression is unknown'
           ) : (
             <>
               <code>{String(expression)}</code> {String(timeZone)}

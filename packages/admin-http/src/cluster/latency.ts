@@ -18,8 +18,7 @@ export interface WriteLatency {
 }
 
 /**
- * Null if no member has completed a write recently. It reads only what reports of all releases have, so that a client
- * can apply it to the view of an older node.
+ * Null if no member has completed a write recently.
  * @internal
  */
 export function writeLatencyOf(view: Pick<ClusterView, 'members' | 'problems' | 'hasQuorum'>): WriteLatency | null {

@@ -4,7 +4,7 @@
  */
 import type { ProblemDocument } from '@raft/middleware';
 
-/** Marks a result, for the routes whose content the application chooses. Releases up to 0.6.0 do not send it. */
+/** Marks a result, for the routes whose content the application chooses. */
 export const memberHeader = 'X-Raft-Admin-Api';
 
 /** Returns what a body lacks to have the form; undefined if it lacks nothing. */

@@ -144,7 +144,7 @@ async function* download(
     if (!(error instanceof RaftError) || signal.aborted) throw error;
     if (['RAFT_FORBIDDEN', 'RAFT_CONNECTION_FAILED'].includes(error.code)) throw error;
     if (!stale && cluster.hasQuorum) throw error;
-    // A node that has applied nothing since its start, or is of an older release, cannot make a stale backup.
+    // A node that has applied nothing since its start cannot make a stale backup.
     const next = stale
       ? `To keep the data of ${node.nodeId}, ${copyAdvice}`
       : `Without a quorum, --stale backs up the state that ${node.nodeId} has applied`;

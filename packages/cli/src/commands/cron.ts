@@ -78,19 +78,11 @@ async function show({ invocation: { print } }: MapUse, { status }: Found): Promi
   });
 }
 
-/** Earlier releases store no expression, and ignore a pause and a request. */
-function warnOfEarlierRelease({ invocation }: MapUse, { name, expression }: CronStatus): void {
-  if (expression === null) {
-    invocation.io.noteLine(`only an earlier release has run '${name}', so this takes effect once it is upgraded`);
-  }
-}
-
 function setPaused(paused: boolean) {
   return async (use: MapUse, { schedule, status }: Found): Promise<undefined> => {
     const { name } = status;
     if (await use.isDryWrite(`${paused ? 'pause' : 'resume'} schedule '${name}'`)) return;
     await (paused ? schedule.pause(use.call) : schedule.resume(use.call));
-    warnOfEarlierRelease(use, status);
     use.invocation.print.one('schedule-paused', { name, paused }, paused ? 'paused' : 'resumed');
   };
 }
@@ -99,7 +91,6 @@ async function run(use: MapUse, { schedule, status }: Found): Promise<undefined>
   const { name } = status;
   if (await use.isDryWrite(`ask for a run of schedule '${name}'`)) return;
   await schedule.runNow(use.call);
-  warnOfEarlierRelease(use, status);
   const text = 'requested; one instance runs it as soon as it can, and raft cron show gives the result';
   use.invocation.print.one('run-requested', { name }, text);
 }

@@ -74,7 +74,7 @@ async function acquire(use: MapUse, name: string, flags: LockFlags): Promise<Hel
 }
 
 /**
- * `NAME@NAMESPACE` is also a valid name of its own, which programs and earlier releases lock literally. To exclude them
+ * `NAME@NAMESPACE` is also a valid name of its own, which programs lock literally. To exclude them
  * too, this takes both locks, as far as the user may.
  */
 async function acquireNamed(use: MapUse, name: string, flags: LockFlags): Promise<Held> {

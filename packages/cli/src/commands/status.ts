@@ -151,10 +151,8 @@ function notesOf({ problems, membershipProblems, rows }: Survey): readonly strin
 function healthNotesOf(view: ClusterView): readonly string[] {
   const latency = writeLatencyOf(view);
   const slow = latency?.unexplained;
-  // A node of 0.12.0 or older calls slow writes well.
-  const headline = slow && view.level === 'healthy' ? slow.headline : view.headline;
   const measured = slow ? lineOf(slow) : (latency?.message ?? 'no recent writes, so their latency is unknown');
-  return [`cluster ${view.clusterId}: ${headline}`, ...view.problems.map(lineOf), measured];
+  return [`cluster ${view.clusterId}: ${view.headline}`, ...view.problems.map(lineOf), measured];
 }
 
 /** Commands that show the view of the whole cluster. */

@@ -4,7 +4,7 @@ import type { WireValue } from '@raft/kv/etcd';
 
 export const ofBytes = (bytes: Buffer): WireValue => ({ value: bytes.toString('base64'), encoding: 'base64' });
 
-/** JSON stays text only if parsing would change it, because members of earlier releases take no text. */
+/** JSON stays text only if parsing would change it, so that an export shows other values as plain JSON. */
 export function ofJson(text: string): WireValue {
   const value = JSON.parse(text) as JsonValue;
   return JSON.stringify(value) === text ? { value } : { value: text, encoding: 'json' };

@@ -1,6 +1,6 @@
 import type { RaftError, ReadOptions } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { gapInHistory, wereMissed } from '../compat/cron-past.js';
+import { gapInHistory, wereMissed } from '../legacy/cron-past.js';
 import { clipped, closed, type Gap, gapAt, maxGaps, opened, toleranceMs } from './gaps.js';
 import { inFuture, overrun } from './problems.js';
 import { repeatMs } from './reporter.js';

@@ -1,6 +1,5 @@
 /**
- * The keys of a schedule. Instances of earlier releases know only `tick`, `running` and `last`, and share them with
- * this one:
+ * The keys of a schedule. Old data have only `tick`, `running` and `last`.
  *
  * - `tick`: the time up to which ticks are claimed. Instances only ever raise it, which is why no tick runs twice.
  * - `running`: exists during a run, with its lease. `last` describes the latest run, and `failure` the latest that
@@ -44,8 +43,8 @@ export interface State {
   readonly following?: readonly number[];
   readonly missedTicks: number;
   /**
-   * The value of the key `tick` when this state was written. If `tick` now has another value, an earlier release or an
-   * operator has changed it.
+   * The value of the key `tick` when this state was written. If `tick` now has another value, an operator has changed it, or
+   * the data are old.
    */
   readonly claimed: number;
   /** The highest token so far. */

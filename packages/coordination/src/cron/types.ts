@@ -68,7 +68,7 @@ export interface CronRun {
 
 export interface CronStatus {
   readonly name: string;
-  /** Null while only instances of an earlier release have used the name. */
+  /** Null for a schedule in old data, until an instance runs it again. */
   readonly expression: string | null;
   readonly timeZone: string | null;
   readonly paused: boolean;

@@ -26,7 +26,7 @@ export function isEmpty(prefix: string): KvCondition<never> {
  * empty or uses the same number of permits. Throws if the line uses another number.
  *
  * Each contender keeps a key under `markers`, a prefix that includes its number of permits. The condition that a marker
- * exists stays true however fast contenders come and go. Contenders of earlier releases have no marker, so the
+ * exists stays true however fast contenders come and go. Contenders in old data have no marker, so the
  * condition is then that one of their keys still exists.
  */
 export function nextProof(

@@ -1,7 +1,8 @@
 import type { Holding } from '@raft/core/internal';
 import { persist, Scope, unlessStopped, type WaitOptions } from '../waiting.js';
 import type { QueueApi } from './api.js';
-import { type Claim, type Consumer, leastClaimTimeoutMs, leaveWithinMs } from './consumer.js';
+import { type Claim, leastClaimTimeoutMs, leaveWithinMs } from './claim.js';
+import type { Consumer } from './consumer.js';
 import { Delivery, type DeliveryOwner, type DeliverySettings } from './delivery.js';
 import { reporterOf } from './reporter.js';
 import type { Job } from './types.js';

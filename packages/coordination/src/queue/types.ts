@@ -223,7 +223,7 @@ export interface JobInfo<T = JsonValue> {
   readonly dueAt?: number;
 }
 
-/** The record of a completed job. Those of earlier releases have no `value`, `attempt` and `finishedAt`. */
+/** The record of a completed job. Those in old data have no `value`, `attempt` and `finishedAt`. */
 export interface CompletedJob<T = JsonValue> {
   readonly id: string;
   readonly state: 'completed';
@@ -292,7 +292,7 @@ export interface ListOptions extends ReadOptions {
 export interface JobListOptions extends ListOptions {
   /**
    * Begins with the job that has ended last. Only for `dead` and `completed`. Default false. A page's `next` is valid
-   * only for the same order. A member of release 0.3 rejects it with `RAFT_UNSUPPORTED_VERSION`.
+   * only for the same order.
    */
   readonly newestFirst?: boolean;
 }

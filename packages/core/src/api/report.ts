@@ -13,9 +13,9 @@ export interface MemberLink {
   readonly queuedBytes: number | null;
   /**
    * The shortest of the last three round trips, which are measured every 10 s and include both event loops. For a link that
-   * has turned silent, the time without a response. Null while the member is unreachable, and absent in a report of 0.11.0 or older.
+   * has turned silent, the time without a response. Null while the member is unreachable.
    */
-  readonly roundTripMs?: number | null;
+  readonly roundTripMs: number | null;
   /** As in `PeerTransportStats`. */
   readonly addressProblem?: AddressProblem;
 }
@@ -47,8 +47,8 @@ export interface MemberReport {
   readonly reads: number;
   /** Milliseconds since the last message from a leader, or since the start; 0 on the leader. */
   readonly leaderSilenceMs: number;
-  /** The member's own setting. Absent in a report of 0.11.0 or older. */
-  readonly heartbeatIntervalMs?: number;
+  /** The member's own setting. */
+  readonly heartbeatIntervalMs: number;
   /** The requested report sections that the member provides, by name. */
   readonly sections: Readonly<Record<string, unknown>>;
 }

@@ -210,16 +210,13 @@ export const tuningOptions = {
 type Table = typeof tuningOptions;
 type Values = { readonly [Name in keyof Table]: Table[Name]['type'] extends 'flag' ? boolean : number };
 
-/** These are optional, because programs of earlier releases may make a whole `RaftTuning`. */
-type AddedLater = 'diskReserveBytes' | 'limitApplyBacklog' | 'maxVoters' | 'yieldLeadership';
-
 /** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. Sizes and counts are rounded up. */
-export interface RaftTuning extends Omit<Values, AddedLater>, Partial<Pick<Values, AddedLater>> {}
+export interface RaftTuning extends Values {}
 
 /** The value of one option, before and after. */
 export interface OptionChange {
-  readonly from: Required<RaftTuning>[keyof RaftTuning];
-  readonly to: Required<RaftTuning>[keyof RaftTuning];
+  readonly from: RaftTuning[keyof RaftTuning];
+  readonly to: RaftTuning[keyof RaftTuning];
 }
 
 /** The changed options by name, including defaults that are derived from a changed option. */
@@ -232,7 +229,7 @@ export type OptionChanges = { readonly [K in keyof RaftTuning]?: OptionChange };
 export const tuningEntries = Object.entries(tuningOptions) as readonly (readonly [keyof RaftTuning, TuningOption])[];
 
 /** The defaults of all tuning options. */
-export const defaultTuning = column((option) => option.default) as Required<RaftTuning>;
+export const defaultTuning = column((option) => option.default) as RaftTuning;
 
 /**
  * The default of `snapshotMinBytes`. A lowered threshold asks for more snapshots, which the usual minimum would prevent.

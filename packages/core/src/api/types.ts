@@ -237,8 +237,8 @@ export interface ClusterInfo {
   readonly lastApplied: number;
   readonly configurationIndex: number;
   readonly inJointConfiguration: boolean;
-  /** The highest feature level that every member supports, as far as this node knows. Absent from the first release. */
-  readonly featureLevel?: number;
+  /** The highest feature level that every member supports, as far as this node knows. */
+  readonly featureLevel: number;
   /** Disagreements between the configured or discovered peers and the stored membership. Absent if there are none. */
   readonly warnings?: readonly ClusterWarning[];
   /** The cluster's application version, as far as this node has applied; see `StateMachine.version`. */

@@ -36,10 +36,7 @@ export interface AppendRequest {
   readonly round: number;
   /** Consecutive entries from `prevIndex + 1`. */
   readonly blocks: readonly EntryBlock[];
-  /**
-   * The request carries only the commit index, so a follower that accepts it need not respond. Older releases do
-   * anyway.
-   */
+  /** The request carries only the commit index, so a follower that accepts it need not respond. */
   readonly isCommitOnly?: boolean;
 }
 

@@ -54,7 +54,7 @@ export interface TransportContext {
   onPeerDown?(peerId: string): void;
 }
 
-/** What a peer accepts, in bytes. A limit that it did not state is absent; the first release states no `maxCommandBytes`. */
+/** What a peer accepts, in bytes. A limit that it did not state is absent. */
 export interface PeerLimits {
   readonly maxMessageBytes?: number;
   readonly maxCommandBytes?: number;

@@ -9,7 +9,7 @@ import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 /*
  * A checkpoint is a snapshot without the state machine's bytes, which `persistThrough` has made durable elsewhere. It
  * never leaves its node. Its bytes are this marker and then an ordinary snapshot of an empty state machine. To any reader
- * that expects the state, such as release 0.7.0, the marker is an unknown format version, which it rejects.
+ * that expects the state, the marker is an unknown format version, which it rejects.
  */
 const marker = 4;
 

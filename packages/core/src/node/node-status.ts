@@ -7,7 +7,6 @@ import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '.
 import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
-import type { JobFigures } from '../contracts/job-figures.js';
 import { plainCopy } from '../contracts/plain-copy.js';
 import { shown } from '../contracts/shown.js';
 import type { StateAccess } from '../contracts/state-access.js';
@@ -124,7 +123,7 @@ export abstract class ReportingNode {
   /**
    * Requests a member's report on itself over the peer transport. It needs no leader. Rejects with
    * `RAFT_CONNECTION_FAILED` if the member is known to be unreachable, `RAFT_TIMEOUT` after `timeoutMs` (default 1,000),
-   * `RAFT_UNSUPPORTED_VERSION` if its release makes no reports, and `RAFT_CLUSTER_MISMATCH` if this node is not in its
+   * and `RAFT_CLUSTER_MISMATCH` if this node is not in its
    * configuration.
    */
   memberReport(id: string, options?: MemberReportOptions): Promise<MemberReport> {
@@ -145,14 +144,14 @@ export abstract class ReportingNode {
   }
 
   /**
-   * The state machine's own metrics, which `@raft/observability` reads by this name in released versions. Null unless
+   * The state machine's own metrics, which `@raft/observability` reads. Null unless
    * the state machine is the key-value map.
    *
    * @internal
    */
-  jobFigures(): JobFigures | null {
+  jobFigures(): unknown {
     const { hooks, clock } = this.parts.options;
-    return (hooks.metrics?.(clock.wallNow()) as JobFigures | undefined) ?? null;
+    return hooks.metrics?.(clock.wallNow()) ?? null;
   }
 
   /** @internal Undefined unless the state machine is the key-value map. */

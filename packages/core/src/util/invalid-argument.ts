@@ -3,7 +3,7 @@ import { shown } from '../contracts/shown.js';
 
 interface Particulars {
   /**
-   * Overrides the error code, for methods that have thrown another code in earlier releases. New methods use the
+   * Overrides the error code, for methods that are documented with another code. New methods use the
    * default, `RAFT_VALIDATION`.
    */
   readonly code?: RaftErrorCode;

@@ -2,7 +2,6 @@ import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/
 import type { KvPrincipal } from '../access/types.js';
 import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from '../etcd/types.js';
 import { inProcess } from '../protocol.js';
-import { since } from '../versions.js';
 import { applyOnce, type KvNode, query } from './node.js';
 
 /** Applies a write request of etcd's protocol at most once, even if it is retried after a change of leader. */
@@ -33,7 +32,7 @@ export function isMap(machine: Pick<StateMachine<never>, 'versionOf' | 'openWatc
   const probed: Pick<StateMachine, 'versionOf'> = machine;
   const versionOf = (type: string): number | undefined => probed.versionOf?.({ type });
   try {
-    return machine.openWatch !== undefined && versionOf('set') === 1 && (versionOf('etcd') ?? 0) >= since.transactions;
+    return machine.openWatch !== undefined && versionOf('set') === 1 && (versionOf('etcd') ?? 0) > 1;
   } catch {
     return false;
   }

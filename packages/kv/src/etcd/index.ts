@@ -1,12 +1,9 @@
 /**
- * What `@raft/etcd-api` needs of the map. Not for applications. Users and roles are exported for earlier releases:
- * import them from `@raft/kv/access`.
+ * What `@raft/etcd-api` needs of the map. Not for applications.
  * @internal
  * @module
  */
 
-// biome-ignore lint/performance/noReExportAll: released packages import all of these from here
-export * from '../access/index.js';
 export { isMap, readEtcd, writeEtcd } from '../client/etcd.js';
 export type { WireEntry, WireValue } from '../protocol.js';
 export { byteKey } from '../store/byte-keys.js';

@@ -14,7 +14,7 @@ import type { Watches } from '../watch/watches.js';
 import { compileRead } from './compile.js';
 import { keysOf } from './keys.js';
 import { asStored, failureOf, render, resultLimit } from './render.js';
-import { EtcdWatches, eventsFrom } from './watches.js';
+import { EtcdWatches } from './watches.js';
 
 export function* answerEtcd(
   map: ReadableMap,
@@ -71,9 +71,6 @@ function* resultOf(
       }
       return { keys: yield* sorted(keys, compareText, meter) };
     }
-    case 'events':
-      guard?.keys('read', keysOf(request));
-      return eventsFrom(watches, request.from, request);
     default: {
       const program = { root: compileRead(request), ...(!streams && { checkResult: resultLimit(meter) }) };
       guard?.step(program.root);

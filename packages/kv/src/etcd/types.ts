@@ -96,8 +96,7 @@ export type EtcdRead =
   | EtcdRange
   | EtcdTxn
   | { readonly op: 'status' | 'leases' | 'clientUrls' | 'watches' }
-  | { readonly op: 'leaseKeys'; readonly lease: string }
-  | ({ readonly op: 'events'; readonly from: number } & EtcdKeys);
+  | { readonly op: 'leaseKeys'; readonly lease: string };
 
 export interface EtcdEvent {
   readonly key: string;
@@ -156,11 +155,6 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly leases: { readonly leases: readonly string[] };
   readonly clientUrls: { readonly urls: readonly (readonly [member: string, url: string])[] };
   readonly leaseKeys: { readonly keys: readonly string[] };
-  /**
-   * All events from the requested revision up to `through`. Empty if that revision is below `oldest`, where the history
-   * starts.
-   */
-  readonly events: { readonly events: readonly EtcdEvent[]; readonly through: number; readonly oldest: number };
 }
 
 export type EtcdResult<Op extends keyof EtcdResults> = EtcdResults[Op] & { readonly revision: number };

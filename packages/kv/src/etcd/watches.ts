@@ -1,13 +1,10 @@
-import type { WatchContext, Watcher } from '@raft/core';
 import { guardOf } from '../access/guard.js';
 import type { KvPrincipal } from '../access/types.js';
 import { Refusal } from '../engine/refusal.js';
-import { asWatcher } from '../native/queries.js';
-import { portableOf } from '../store/value.js';
 import type { OpenCursor, Watches } from '../watch/watches.js';
 import { keysOf, storedScopeOf } from './keys.js';
-import { asStored, eventOf, failureOf, type ValueForm } from './render.js';
-import type { EtcdCursor, EtcdEvent, EtcdFailed, EtcdKeys, EtcdResults, EtcdWatchSource } from './types.js';
+import { asStored, eventOf, failureOf } from './render.js';
+import type { EtcdCursor, EtcdFailed, EtcdKeys, EtcdWatchSource } from './types.js';
 
 /** The history of this member, for the server in the same process. */
 export class EtcdWatches implements EtcdWatchSource {
@@ -51,7 +48,7 @@ export class EtcdWatches implements EtcdWatchSource {
       },
       take() {
         try {
-          return take(cursor, asStored);
+          return take(cursor);
         } catch (error) {
           return failureOf(error);
         }
@@ -61,40 +58,12 @@ export class EtcdWatches implements EtcdWatchSource {
   }
 }
 
-function take(cursor: OpenCursor, form: ValueForm): Exclude<ReturnType<EtcdCursor['take']>, EtcdFailed> {
+function take(cursor: OpenCursor): Exclude<ReturnType<EtcdCursor['take']>, EtcdFailed> {
   try {
     const { changes, through } = cursor.take();
-    return { events: changes.map((change) => eventOf(change, form)), through };
+    return { events: changes.map((change) => eventOf(change, asStored)), through };
   } catch (error) {
     if (error instanceof Refusal && error.reason.kind === 'compacted') return { oldest: error.reason.oldest };
     throw error;
   }
-}
-
-/**
- * Returns one page of events, starting at the revision `from`. This function and `watchAll` exist for the first release
- * of `@raft/etcd-api`, which does not use `EtcdWatches`.
- */
-export function eventsFrom(watches: Watches, from: number, keys: EtcdKeys): EtcdResults['events'] {
-  const options = { scope: storedScopeOf(keys), scale: 'number', from, needsPrevious: true, notify() {} } as const;
-  const cursor = watches.open(options, keysOf(keys), undefined);
-  const taken = take(cursor, portableOf);
-  cursor.close();
-  if ('oldest' in taken) return { events: [], through: from - 1, oldest: taken.oldest };
-  return {
-    events: taken.events,
-    through: taken.through ?? watches.map.store.changeNumber,
-    oldest: watches.history.reach.number,
-  };
-}
-
-export function watchAll(
-  watches: Watches,
-  { from, notify }: WatchContext,
-  principal: KvPrincipal | undefined,
-): Watcher<EtcdEvent> {
-  const scope = { prefix: '', isOneKey: false, has: () => true };
-  const options = { scope, scale: 'version', from, needsPrevious: true, notify } as const;
-  const cursor = watches.open(options, { kind: 'range', range: { start: '', end: null } }, principal);
-  return asWatcher(cursor, (change) => eventOf(change, portableOf));
 }

@@ -43,7 +43,7 @@ export function fingerprintOf(settings: MemberSettings): string {
   const { id, peers, discovery, secret, adminPort, config, stateMachine, machines, zone } = settings;
   const variables = Object.entries(process.env).filter(([name]) => name.startsWith('RAFT_'));
   const given = [id, peers, discovery, secret, adminPort, config, stateMachine, machines, variables.sort()];
-  // Without a zone, the fingerprint equals that of earlier releases.
+  // Without a zone, the fingerprint equals the one that old directories have recorded.
   return digestOf(zone === undefined ? given : [...given, zone]);
 }
 

@@ -48,4 +48,4 @@ export async function unlessStuck<T>(loading: Promise<T>): Promise<T | undefined
 }
 
 export const ownModuleAdvice =
-  'Keep the state machine in a module of its own, and make that an entry point of your bundler: see docs/guides/deploying.md#bundling-a-state-machine';
+  'Keep the state machine in a module of its own, and make that an entry point of your bundler: see docs/guides/frameworks.md#bundling-a-state-machine';

@@ -249,7 +249,7 @@ export class MachineRunner<C, R> {
       // Record `onClock` as a call of application code, so that it is checked on replay: it can expire the keys of a
       // map that the application's state machine wraps.
       if (this.tracksCalls && hooks.onClock !== undefined) this.lastCall = { part: wholeMachine, kind: 'wake-up' };
-      // No outcome is recorded for this entry. Earlier releases record none, and would report a difference.
+      // No outcome is recorded for this entry. Stored records and members of 0.13.0 have none, so one would be a difference.
       return this.call(entry, 'onWake', (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));
     }
     this.outcomes.result(entry.index, undefined);
@@ -333,7 +333,7 @@ export class MachineRunner<C, R> {
     if (error instanceof UnknownCommand && !this.wasAppliedBefore(entry)) throw this.lacking(entry, error);
     if (error instanceof CommandRejected) this.lastRejection = error;
     if (error instanceof CommandRejected) return this.reject(index, commandRejected(index, error));
-    const skip = `If it stops every node, add '${index}:${term}' to skipEntries on all of them: see docs/guides/state-machines.md#a-command-that-stops-every-node`;
+    const skip = `If it stops every node, add '${index}:${term}' to skipEntries on all of them: see docs/guides/changing-a-state-machine.md#a-command-that-stops-every-node`;
     throw failure(entry, method, error, `${fixAdvice}. ${skip}`);
   }
 }

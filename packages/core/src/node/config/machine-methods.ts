@@ -21,7 +21,7 @@ export function methodTypeProblems(machine: Machine): string[] {
 
 /**
  * The problem of a value that is no state machine, or only leads to one. Any other object without `apply` is accepted,
- * because released programs that only elect a leader may give one. `checkCommand` rejects their commands before the log.
+ * because programs that only elect a leader may give one. `checkCommand` rejects their commands before the log.
  */
 export function missingApplyProblems(machine: unknown): string[] {
   if (typeof machine === 'function') return ['stateMachine is a class or a function: give a new instance of it'];
@@ -36,7 +36,7 @@ export function missingApplyProblems(machine: unknown): string[] {
 /** The problems of optional methods that need each other. */
 export function methodPairProblems({ nextWakeTime, onWake, persistThrough, lastApplied }: Machine): string[] {
   const problems: string[] = [];
-  // Released programs may turn off only one of the two.
+  // A program may turn off only one of the two.
   if ((isMethod(nextWakeTime) && onWake === undefined) || (isMethod(onWake) && nextWakeTime === undefined)) {
     problems.push('the state machine must have both nextWakeTime and onWake, or neither');
   }

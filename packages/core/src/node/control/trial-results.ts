@@ -79,7 +79,6 @@ export class TrialResults {
       survey.responses.set(id, { life, result: result && { ...result, endedAt: clock.now() + result.endedAt } });
       if (this.#silentIn(survey).length === 0) clock.defer(this.#onComplete);
     };
-    // Releases before 0.10 lack this RPC method, so an error counts as a response without a trial.
-    peerRpc.ask(id, 'trial', part, responded, () => responded(null));
+    peerRpc.ask(id, 'trial', part, responded);
   }
 }

@@ -37,8 +37,7 @@ export class CatchUpCheck {
     const enough = majority(voters.length);
     if (replayGuard === null || replayGuard.lastCallIndex <= replayGuard.checksThrough) return;
     if (others.length < enough) return;
-    // If there is no leader, or it runs release 0.3.0, no digests are kept and this check is skipped. The periodic
-    // comparison still runs.
+    // Without a leader, no digests are kept and this check is skipped. The periodic comparison still runs.
     const index = await digestBarrier().catch(() => 0);
     const ours = replayGuard.digestsAt(index);
     if (ours === undefined) return;
@@ -69,8 +68,7 @@ export class CatchUpCheck {
         else if (!isOver) clock.setTimer(() => ask(id), askAgainMs);
         conditions.poll();
       };
-      // A member of release 0.3.0 lacks this RPC method, so an error counts as a response without digests.
-      peerRpc.ask(id, 'digests', index, answered, () => answered({}));
+      peerRpc.ask(id, 'digests', index, answered);
     };
     for (const id of members) ask(id);
     const isEqual = (digests: Digests): boolean => JSON.stringify(digests) === JSON.stringify(ours);

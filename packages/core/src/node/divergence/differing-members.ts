@@ -40,14 +40,7 @@ export class DifferingMembers {
     if (this.#found.length === 0 || leader === null || now < this.#sendAt) return;
     this.#sendAt = now + sendEveryMs;
     if (leader !== replica.id) {
-      // A leader of release 0.4.0 lacks this RPC method, so an error clears the list.
-      peerRpc.ask(
-        leader,
-        'differing',
-        [],
-        (theirs) => this.#set(theirs),
-        () => this.#set([]),
-      );
+      peerRpc.ask(leader, 'differing', [], (theirs) => this.#set(theirs));
       return;
     }
     // If this node differed from the former leader and is now the leader itself, list the former leader as the

@@ -4,7 +4,7 @@ import { wholeMachine } from '../config/machine-code.js';
 import type { NodeContext } from '../context/context.js';
 import type { ReplayGuard } from './replay-guard.js';
 
-export const divergenceManual = 'docs/guides/state-machines.md#members-that-differ';
+export const divergenceManual = 'docs/guides/changing-a-state-machine.md#members-that-differ';
 
 export interface DivergenceParts extends NodeContext {
   readonly replayGuard: Pick<ReplayGuard, 'diverged'> | null;

@@ -34,11 +34,7 @@ export class OutcomeCheck {
     this.nextAt = now + compareEveryMs;
     const range = this.known({ from: this.comparedTo + 1, to: applied.current });
     const compare = (theirs: Range & { readonly checksum: number }): void => this.compare(leader, theirs, now);
-    // The first release lacks this RPC method, so the range is skipped after an error.
-    const giveUp = (): void => {
-      this.comparedTo = range.to;
-    };
-    peerRpc.ask(leader, 'outcomes', range, compare, giveUp);
+    peerRpc.ask(leader, 'outcomes', range, compare);
   }
 
   private known({ from, to }: Range): Range {
@@ -53,7 +49,7 @@ export class OutcomeCheck {
     this.silentUntil = now + logEveryMs;
     logger.error(
       { from, to, leader },
-      `a command from entry ${from} to ${to} had another outcome here than on ${leader}, so their states may differ. The members run different code, or the state machine is not deterministic: see docs/guides/state-machines.md#deploying-a-change`,
+      `a command from entry ${from} to ${to} had another outcome here than on ${leader}, so their states may differ. The members run different code, or the state machine is not deterministic: see docs/guides/changing-a-state-machine.md#deploying-a-change`,
     );
   }
 }

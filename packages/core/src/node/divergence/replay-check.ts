@@ -5,7 +5,7 @@ import { TimeBudget } from '../../util/time-budget.js';
 import type { NodeOptions } from '../context/context.js';
 import { type CallOutcome, describeCall, rejectedOutcome } from './own-calls.js';
 
-const manual = 'see docs/guides/state-machines.md#a-start-that-is-refused';
+const manual = 'see docs/guides/changing-a-state-machine.md#a-start-that-is-refused';
 /**
  * The error message for a changed replay lists at most this many kinds of call, such as command types, as possible
  * causes.

@@ -44,8 +44,7 @@ export class StateHashes {
 
   /**
    * The hash of the current state, which is at `index`. Between the regular indexes it has only the digest, and its
-   * `log` is empty. The first release would treat an empty `log` as a difference, but it never compares at such an
-   * index.
+   * `log` is empty.
    */
   current(index: number): StateHash | undefined {
     if (index % spacing !== 0 && !this.partial.has(index) && isMethod(this.stateMachine.digest)) {

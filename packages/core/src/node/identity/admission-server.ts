@@ -81,8 +81,7 @@ export class AdmissionServer {
   }
 
   /**
-   * Handles a requester whose release is below the feature level in use. The first release knows no response for this
-   * case, so the requester keeps waiting and the reason is logged here.
+   * Handles a requester whose release is below the feature level in use. It keeps waiting, and the reason is logged here.
    */
   private tooOld({ id, life }: PeerIdentity): AdmissionResult {
     const { logger, capabilities } = this.parts;

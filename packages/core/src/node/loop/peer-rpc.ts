@@ -61,8 +61,7 @@ export class PeerRpc {
   }
 
   /**
-   * Sends a request. `failed` is called if the peer responds with an error, for example because its release lacks the
-   * method.
+   * Sends a request. `failed` is called if the peer responds with an error.
    */
   ask<M extends keyof PeerMethods>(
     peer: string,

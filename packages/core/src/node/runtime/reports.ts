@@ -89,10 +89,9 @@ export class Reports {
         if (report !== null) calls.resolve(call, report);
         else fail(new RaftError('RAFT_CLUSTER_MISMATCH', `${id} does not know ${replica.id} as a member`));
       };
-      const unsupported = (): void =>
-        fail(new RaftError('RAFT_UNSUPPORTED_VERSION', `${id} runs a release that makes no reports: upgrade it`));
+      const failed = (): void => fail(new RaftError('RAFT_INTERNAL', `${id} has failed to make its report: see its log`));
       if (id === replica.id) this.own(runtime, sections, { isForPeer: false }).then(done, fail);
-      else peerRpc.ask(id, 'report', sections, done, unsupported);
+      else peerRpc.ask(id, 'report', sections, done, failed);
     });
   }
 

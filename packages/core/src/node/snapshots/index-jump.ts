@@ -45,8 +45,6 @@ export class IndexJump {
 
   private async jump(index: number): Promise<void> {
     const { replica, driver, clock, applier, snapshotter, capabilities, logger } = this.parts;
-    // Raise the feature level: an older release would not tell its state machine about the index jump, and would
-    // diverge.
     capabilities.use(FeatureLevel.indexJump);
     const capture = (await applier.capture(() => true))!;
     const { term, clusterTime } = capture;

@@ -146,7 +146,7 @@ export class Snapshots {
 
   /**
    * Call at the start. If the latest snapshot is a checkpoint but the state machine no longer has `persistThrough`,
-   * this takes a full snapshot, which earlier releases can open. The snapshotter reports a failure, and it is retried
+   * this takes a full snapshot, which has the whole state. The snapshotter reports a failure, and it is retried
    * later.
    */
   async replaceCheckpoint(): Promise<void> {

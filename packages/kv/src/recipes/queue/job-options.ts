@@ -99,16 +99,8 @@ export const scheduledOptionNamesAt = (known: number): Name[] =>
 export const optionNamesAt = (known: number): Name[] =>
   rows.flatMap(([name, { version }]) => (version <= known ? name : []));
 
-/** The type that released packages were compiled with, which must not get wider. */
-type ReleasedNames = readonly [
-  ...['delayMs', 'priority', 'dedupeKey', 'group', 'attempts', 'backoff'],
-  ...['id', 'runAt', 'runTimeoutMs', 'maxStalls'],
-];
-
 /** The options that a caller gives. The client adds `trace` itself. */
-export const jobOptionNames = Object.keys(jobOptions).filter(
-  (name) => name !== 'trace',
-) as readonly string[] as ReleasedNames;
+export const jobOptionNames = Object.keys(jobOptions).filter((name) => name !== 'trace') as readonly Exclude<Name, 'trace'>[];
 
 /** The version of the map that these options need. They may be malformed. */
 export function optionsVersionOf(options: Fields): number {

@@ -21,7 +21,7 @@ const freedShare = 1 / 16;
 
 /**
  * Whether a worker is returning its job because the map is full. The error code is searched for in the error's text,
- * because workers of earlier releases send that text too.
+ * because old logs have only that text.
  */
 export function needsRoom({ action, delayMs = 0, error }: Action<'fail' | 'nack' | 'release'>): boolean {
   return action === 'release' && delayMs > 0 && error?.includes('RAFT_QUOTA_EXCEEDED') === true;

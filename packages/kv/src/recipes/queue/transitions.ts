@@ -4,7 +4,7 @@
  * is a *stall*. If the worker shuts down, that is a *stop*, which counts as a stall only beyond `freeStops`.
  *
  * The results of commands depend on this file, so it must behave equally in every release that has application version
- * 7. Versions 4 to 6 share the parts that their files in `compat/` do not replace.
+ * 7. Versions 4 to 6 share the parts that their files in `legacy/` do not replace.
  */
 import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEditor } from './editor.js';
 import { evictResults, shrinkResults } from './eviction.js';

@@ -293,7 +293,7 @@ export type KvQueueQuery =
    * The map's `ElapsedClock` time at the last entry. Jobs' due times use this clock. Null below application version 4.
    */
   | { readonly read: 'time' }
-  /** The last sequence number that the map has issued. Releases up to 0.3 reject it. */
+  /** The last sequence number that the map has issued. */
   | { readonly read: 'sequence' }
   /** The prefixes that the caller may read. */
   | { readonly read: 'prefixes' }
@@ -306,7 +306,7 @@ export type KvQueueQuery =
       readonly kind: RecipeKind;
       readonly limit: number;
       readonly name?: string;
-      /** Adds `requestedAt` to the keys of holders and waiters. Releases up to 0.3 ignore it. */
+      /** Adds `requestedAt` to the keys of holders and waiters. */
       readonly dated?: boolean;
       readonly after?: string | undefined;
     }
@@ -315,10 +315,7 @@ export type KvQueueQuery =
   | { readonly read: 'status'; readonly queue: string; readonly now: number }
   | { readonly read: 'job' | 'trace' | 'completed' | 'schedule'; readonly queue: string; readonly id: string }
   | { readonly read: 'schedules'; readonly queue: string; readonly limit: number; readonly after?: string | undefined }
-  /**
-   * This is a separate read, and not an option of `jobs`, because releases up to 0.3 would ignore an option. They
-   * reject an unknown read.
-   */
+  /** Like `jobs`, but beginning with the job that has ended last. */
   | {
       readonly read: 'newest';
       readonly queue: string;
@@ -326,7 +323,7 @@ export type KvQueueQuery =
       readonly limit: number;
       readonly after?: string | undefined;
     }
-  /** How many jobs ended in each minute of the last hour. Releases up to 0.3 reject it. */
+  /** How many jobs ended in each minute of the last hour. */
   | { readonly read: 'activity'; readonly queue: string; readonly now: number }
   | {
       readonly read: 'jobs';

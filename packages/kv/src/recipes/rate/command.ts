@@ -16,7 +16,7 @@ export interface KvRateCall {
   /** The prefix of this window's keys. */
   readonly prefix: string;
   /**
-   * The prefix under which earlier releases store calls. Each key with a digit right after it counts as one call too.
+   * The prefix under which old data have their calls. Each key with a digit right after it counts as one call too.
    */
   readonly shared: string;
   readonly limit: number;

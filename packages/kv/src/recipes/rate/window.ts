@@ -26,8 +26,8 @@ type Batch = readonly [leavesAt: number, cost: number];
  */
 const slices = 64;
 /**
- * Earlier releases can only count keys. So a call is stored as one key per unit of cost in two cases: its limit is at
- * most this number; or its cost is at most this number, and an earlier release is using the window.
+ * A call is stored as one key per unit of cost in two cases: its limit is at most this number; or its cost is, and the
+ * window has calls of old data. Logs replay by this rule.
  */
 const maxKeysPerCall = 16;
 /** The most keys of a prefix that are read to compute `retryAfterMs`. */
