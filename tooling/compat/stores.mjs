@@ -75,3 +75,17 @@ export async function goldenNode(load, storage, { number = 1, network, ...option
     ...options,
   });
 }
+
+/**
+ * One of the three voters of the golden cluster in `folder`.
+ * @param {Loader} load
+ * @param {string} folder
+ * @param {number} number
+ * @param {import('@raft/core').MemoryNetwork} network
+ */
+export async function goldenVoter(load, folder, number, network) {
+  const name = `n${number}`;
+  const storage = await storageOf(load, { name, engine: 'leveldb', encrypted: false }, join(folder, name));
+  const peers = [1, 2, 3].map((port) => ({ id: `n${port}`, address: 'memory', port }));
+  return goldenNode(load, storage, { number, network, peers, electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600 });
+}
