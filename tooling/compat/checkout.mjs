@@ -70,6 +70,7 @@ export const versionIn = (checkout, folder) =>
  *   'core/offline/backup-format': typeof import('../../packages/core/src/offline/backup-format.js'),
  *   'core/offline/content': typeof import('../../packages/core/src/offline/content.js'),
  *   'core/sessions/sessions': typeof import('../../packages/core/src/sessions/sessions.js'),
+ *   'kv/access/index': typeof import('@raft/kv/access'),
  *   'kv/etcd/index': typeof import('@raft/kv/etcd'),
  *   'kv/index': typeof import('@raft/kv'),
  *   'node/index': typeof import('@raft/node'),

@@ -51,11 +51,4 @@ export const admission = [
     replace: 'reached.includes(peer) || replica.configuration?.learners.includes(peer)',
     test: 'node/identity/admission-relay.test.ts',
   },
-  {
-    name: 'admission does not wait for a relay of an older release',
-    file: 'node/identity/admission-client.ts',
-    find: ' + this.roundsForOlderRelays',
-    replace: '',
-    test: 'node/identity/admission-client.test.ts',
-  },
 ];

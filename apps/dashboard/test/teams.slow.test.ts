@@ -2,7 +2,7 @@ import { adminServer } from '@raft/admin-http';
 import { lock, queue } from '@raft/coordination';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
-import { bytePrefixRange, changeAccess } from '@raft/kv/etcd';
+import { bytePrefixRange, changeAccess } from '@raft/kv/access';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

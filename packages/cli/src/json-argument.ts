@@ -1,7 +1,6 @@
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { readJson } from '@raft/middleware';
-import { aboutArgument } from './released-wording.js';
 
 export const looksLikeJson = (text: string): boolean => /^\s*[[{]/.test(text);
 
@@ -18,7 +17,7 @@ export async function jsonArgument(name: string, text: string, { isFromFile = fa
       isSyntax && !isFromFile
         ? `. Put JSON in single quotes for the shell; write a string that begins with a bracket as '"[like this]"'`
         : '';
-    throw invalidArgument(`nothing was sent: ${aboutArgument(message, name)}${hint}`, {
+    throw invalidArgument(`nothing was sent: ${message.replace('the body', `the ${name}`)}${hint}`, {
       cause,
     });
   }

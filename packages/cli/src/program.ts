@@ -33,7 +33,6 @@ import { withoutOptionValue } from './output/parser-errors.js';
 import { formats } from './output/printer.js';
 import { OutputError } from './output/standard-output.js';
 import { terminalOf } from './output/terminal.js';
-import { advisesRecovery } from './released-wording.js';
 import type { Shell } from './shell.js';
 import { cliVersion } from './version.js';
 
@@ -161,7 +160,7 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
     // Only the report on a configuration has several lines.
     if (failure.code === 'RAFT_INVALID_CONFIG') terminal.note(`${message}\n`);
     else terminal.noteLine(message);
-    if (exitCodeOf(error) === ExitCode.noQuorum && !advisesRecovery(message)) terminal.noteLine(withoutQuorum);
+    if (exitCodeOf(error) === ExitCode.noQuorum && !message.includes('raft recover')) terminal.noteLine(withoutQuorum);
     return exitCodeOf(error);
   }
 }

@@ -56,7 +56,10 @@ function handshake(url: string, { tls = {}, token, codec }: Settings, lookup: Lo
   const servername = 'servername' in others ? expecting(others.servername) : {};
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
     ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
-    headers: { [releaseHeader]: String(releaseNumber), ...authorizationOf(typeof token === 'function' ? token() : token) },
+    headers: {
+      [releaseHeader]: String(releaseNumber),
+      ...authorizationOf(typeof token === 'function' ? token() : token),
+    },
     ...(proxyFor(url) ? { agent: agentFor(url) } : { lookup }),
     perMessageDeflate: false,
     // No size limit, because the state machine decides how large a result is.
@@ -85,7 +88,7 @@ async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
     });
   }
   if (problem.code !== 'RAFT_NODE_NOT_FOUND') return RaftError.fromJSON({ ...problem, message: problem.detail });
-  if (namesClientPath(problem.detail)) {
+  if (namesClientPath(problem)) {
     return new RaftError('RAFT_INVALID_CONFIG', problem.detail, { fatal: false });
   }
   const next = 'upgrade it. If it is up to date, check the path of the URL, and that a proxy passes WebSockets on';

@@ -1,14 +1,10 @@
 /**
- * The places where this package recognizes a message by its words. Releases mix in a cluster, so those words are an
- * interface. `tooling/test/matched-sentences.test.ts` names the producer of each, and fails if a producer changes.
+ * What a member of 0.13.0 says only in words, and later ones say with a code. `tooling/test/matched-sentences.test.ts`
+ * names the producer of each.
  */
+import type { RaftErrorJson } from '@raft/core';
 
 /** Whether a 404 of the admin API names the path at which clients should connect. */
-export function namesClientPath(detail: string): boolean {
-  return detail.includes('clients connect to');
-}
-
-/** Cuts off the promise that a rejected command had no effect. It is untrue if an earlier attempt may have been applied. */
-export function withoutNothingHappened(message: string): string {
-  return message.replace(/[;:] nothing happened.*/, '');
+export function namesClientPath({ details, detail }: RaftErrorJson & { readonly detail: string }): boolean {
+  return details?.clientPath !== undefined || detail.includes('clients connect to');
 }

@@ -6,7 +6,7 @@ const retriableNumbers = 1_000;
 
 /**
  * Numbers the commands of a client. The cluster opens the session with the first of them. The numbering repeats core's
- * `SequenceWindow`, which older cores do not export, and a test keeps the two alike.
+ * `SequenceWindow`, and a test keeps the two alike.
  */
 export class Session {
   /** Short, because every command in the log carries it. */

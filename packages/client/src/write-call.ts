@@ -1,8 +1,7 @@
 import { type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
-import { fromLogForm, isGeneratedId, openingNumbers } from '@raft/core/internal';
+import { fromLogForm, isGeneratedId, openingNumbers, withoutNothingHappened } from '@raft/core/internal';
 import { encodeBytes } from '@raft/wire/client';
 import { Call } from './pending.js';
-import { withoutNothingHappened } from './released-wording.js';
 import { Session } from './session.js';
 
 const nothing = Buffer.alloc(0);

@@ -2,7 +2,7 @@
 import { Agent, request } from 'node:https';
 import { inspect } from 'node:util';
 import { RaftError } from '@raft/core';
-import { changeAccess, readAccess } from '@raft/kv/etcd';
+import { changeAccess, readAccess } from '@raft/kv/access';
 import { createAuthority, issueCertificate, issueClientCertificate } from '@raft/security';
 import { Etcd3 } from 'etcd3';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';

@@ -16,7 +16,6 @@ export const etcdQueries = [
   range('\0', '\0'),
   range('\0', '\0', { revision: 1 }),
   range('\0', '\0', { revision: 8 }),
-  { op: 'events', key: '\0', end: '\0', from: 6 },
   { op: 'leases' },
   { op: 'clientUrls' },
   ...Object.values(leases).map((lease) => /** @type {const} */ ({ op: 'leaseKeys', lease })),

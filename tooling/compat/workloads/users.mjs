@@ -8,10 +8,10 @@ import { longMs } from './recipes.mjs';
  * @param {import('./index.mjs').Round} round
  */
 export async function writeUsers(load, node, round) {
-  const { bytePrefixRange, changeAccess, newUserToken } = await load('kv/etcd/index');
+  const { bytePrefixRange, changeAccess, newUserToken } = await load('kv/access/index');
   const [user, role, prefix] = [round, round, `${round}/tenant/`];
   const [kept, revoked] = [newUserToken(), newUserToken()];
-  /** @type {import('@raft/kv/etcd').AccessChange[]} */
+  /** @type {import('@raft/kv/access').AccessChange[]} */
   const changes = [
     { op: 'disable' },
     { op: 'enable' },

@@ -4,7 +4,9 @@ import { setImmediate } from 'node:timers/promises';
 import { counter, lock, queue } from '@raft/coordination';
 import { EntryType, memoryStorage, RaftNode, systemClock } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
+import { readEtcd } from '@raft/kv/etcd';
 import { describe, expect, test } from 'vitest';
+import { portableOf } from '../../../packages/kv/src/store/value.ts';
 import { releasesWith } from '../../compat/releases.mjs';
 import { bookOnce, defineBank } from '../../compat/workloads/bank.mjs';
 import { ownerOf, recordCalls, tagged } from '../../compat/workloads/recording.mjs';
@@ -15,8 +17,18 @@ const stoppedTime = { ...systemClock, now: () => 0, wallNow: () => 0 };
 
 async function expectAnswers(node, { answers }) {
   for (const { query, answer } of answers) {
-    expect({ query, answer: tagged((await node.read(query)).value) }).toMatchObject({ query, answer });
+    if (query.request?.op === 'events') expect(await etcdEvents(node, query.request)).toMatchObject(answer.events);
+    else expect({ query, answer: tagged((await node.read(query)).value) }).toMatchObject({ query, answer });
   }
+}
+
+/** The releases up to 0.13.0 have recorded etcd's events with a query, which today only a watch returns. */
+async function etcdEvents(node, { key, end, from }) {
+  const cursor = (await readEtcd(node, { op: 'watches' })).value.watches.open({ key, end }, from, true, () => {});
+  const { events = [] } = cursor.take();
+  cursor.close();
+  const portable = (pair) => pair && { ...pair, text: portableOf(pair.text) };
+  return tagged(events.map((event) => ({ ...event, pair: portable(event.pair), previous: portable(event.previous) })));
 }
 
 describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {

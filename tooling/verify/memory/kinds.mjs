@@ -1,7 +1,8 @@
 /** Every kind of content, and every dimension that users can multiply. */
 import { createHash } from 'node:crypto';
 import { cron, elect, lock, queue, rateLimit, readWriteLock, semaphore } from '@raft/coordination';
-import { bytePrefixRange, changeAccess, writeEtcd } from '@raft/kv/etcd';
+import { bytePrefixRange, changeAccess } from '@raft/kv/access';
+import { writeEtcd } from '@raft/kv/etcd';
 import { until } from '../../processes/until.mjs';
 
 /**
@@ -147,7 +148,7 @@ function checked(result) {
   if ('failure' in result) throw Object.assign(new Error(String(result.failure)), { code: result.failure });
 }
 
-/** @param {(id: string) => import('@raft/kv/etcd').AccessChange[]} changesOf @returns {Kind} */
+/** @param {(id: string) => import('@raft/kv/access').AccessChange[]} changesOf @returns {Kind} */
 const access = (changesOf) => ({
   batch: 500,
   add: ({ node }, ids) => changeAccess(node, ids.flatMap(changesOf)).then(checked),

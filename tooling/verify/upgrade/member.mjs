@@ -12,7 +12,6 @@ import { serve } from '../../processes/serve.mjs';
  * @property {'tcp' | 'grpc'} transport
  * @property {import('../../compat/stores.mjs').StoreKind['engine']} engine
  * @property {string} [dsn]  For PostgreSQL, where each member has a schema.
- * @property {boolean} usesLeases  Whether the release has transactions and leases.
  */
 
 /** @type {Awaited<ReturnType<typeof create>>} */
@@ -23,7 +22,7 @@ let writes = 0;
 const expiring = 'expiring/';
 
 /** @param {MemberPlan} plan */
-async function create({ checkout, id, address, port, peers, folder, transport, engine, dsn, usesLeases }) {
+async function create({ checkout, id, address, port, peers, folder, transport, engine, dsn }) {
   const load = loaderOf(checkout);
   const { RaftNode } = await load('core/index');
   const { KvClient, KvStateMachine } = await load('kv/index');
@@ -41,7 +40,7 @@ async function create({ checkout, id, address, port, peers, folder, transport, e
     trailingLogs: 2,
     snapshotChunkBytes: 4_096,
   });
-  return { node, kv: new KvClient(node), session: node.session(), usesLeases };
+  return { node, kv: new KvClient(node), session: node.session() };
 }
 
 const methods = {
@@ -56,7 +55,7 @@ const methods = {
   /** Writes in a client session, and returns the version of the key. @param {string} key */
   async set(key) {
     const options = { session: member.session, timeoutMs: 3_000 };
-    if (!member.usesLeases || writes++ % 2 === 0) return (await member.kv.set(key, key, options)).version;
+    if (writes++ % 2 === 0) return (await member.kv.set(key, key, options)).version;
     // Members of both releases must end the short lease at the same entry, or their digests differ and one stops.
     const then = /** @type {const} */ ([
       { type: 'set', key, value: key, ttlMs: 3_600_000 },

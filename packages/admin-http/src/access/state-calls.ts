@@ -9,7 +9,6 @@ import {
   type WatchOptions,
 } from '@raft/core';
 import type { CommandBatch } from '@raft/core/internal';
-import { withCurrentPermissionsPage } from '../released-wording.js';
 import type { Identities, Identity } from './identify.js';
 
 /** Notes the changes of one command. `failed` returns the error for the caller. */
@@ -145,6 +144,7 @@ export class StateCalls {
 function asForbidden(error: unknown): unknown {
   if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_REJECTED') return error;
   if (Object(error.details.reason).code !== 'FORBIDDEN') return error;
-  const message = withCurrentPermissionsPage(error.message);
+  // The text of the map's rejection is stored, so it keeps the path that the page once had.
+  const message = error.message.replace(/docs\/permissions\.md$/, 'docs/guides/permissions.md');
   return new RaftError('RAFT_FORBIDDEN', message, { details: { index: error.details.index } });
 }

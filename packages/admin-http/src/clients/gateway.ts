@@ -87,7 +87,9 @@ export class ClientGateway {
     const { pathname } = new URL(url);
     // A client that was given only a host and a port does not know the prefix.
     if (pathname !== path && pathname !== '/client') {
-      throw new RaftError('RAFT_NODE_NOT_FOUND', `there is no route ${pathname}; clients connect to ${path}`);
+      throw new RaftError('RAFT_NODE_NOT_FOUND', `there is no route ${pathname}; clients connect to ${path}`, {
+        details: { clientPath: path },
+      });
     }
     const offered = headers.get('sec-websocket-protocol') ?? '';
     if (!offered.split(',').some((name) => name.trim() === clientProtocol)) {

@@ -1,5 +1,4 @@
 import type { HealthCheck, MemberReport } from '@raft/core';
-import { beginsWithCheck } from '../released-wording.js';
 import type { ClusterProblem, ClusterView } from './types.js';
 import { listed } from './words.js';
 
@@ -82,7 +81,8 @@ export function findings({ members, hasQuorum }: Pick<ClusterView, 'members' | '
 function problemOf(check: HealthCheck, report: MemberReport): ClusterProblem {
   const { name, message, nextStep, isCustom } = check;
   return {
-    message: beginsWithCheck(message, name) ? message : `${name}: ${message}`,
+    // The message of that check begins with its name.
+    message: name === 'event-loop' ? message : `${name}: ${message}`,
     nextStep,
     runbook: runbookOf(check, report),
     ...(isCustom && { isCustom }),

@@ -1,4 +1,3 @@
-import { isTransfer } from '../released-wording.js';
 import type { RecordedEvent, Recording } from './recorder.js';
 import type { TimelineEntry } from './types.js';
 import { duration, listed } from './words.js';
@@ -140,7 +139,7 @@ function election(won: Elected, before: readonly RecordedEvent[], all: readonly 
   const { leaderId: former } = previous.data;
   const since = before.slice(before.indexOf(previous));
   const campaign = since.findLast((event) => event.type === 'role.changed');
-  if (isTransfer(campaign?.data.reason)) return `became leader by a transfer from ${former}`;
+  if (campaign?.data.reason === 'asked by the leader') return `became leader by a transfer from ${former}`;
   const lost = since.find(({ type }) => type === 'leader.lost');
   const silenceMs = former === won.nodeId ? 0 : (lost?.silenceMs ?? 0);
   const gap = lost === undefined ? '' : `: ${duration(won.timestamp - lost.timestamp + silenceMs)} without a leader`;

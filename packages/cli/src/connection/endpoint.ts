@@ -2,7 +2,7 @@ import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
 import { invalidArgument, isTooOld, tooOldError } from '@raft/core/internal';
-import { closedOnPlainHttp, prefixIn } from '../released-wording.js';
+import { prefixIn } from '../released-wording.js';
 
 const defaultPort = 8080;
 const defaultPrefix = '/consensus';
@@ -71,7 +71,7 @@ async function locate(url: string, clientAt: (url: string) => AdminClient): Prom
     const isForeign = rootError?.details.httpStatus !== undefined;
     if (rootError !== undefined && finalCodes.includes(rootError.code) && !isForeign) throw error;
   }
-  const prefix = prefixIn(rootError?.message ?? '') ?? defaultPrefix;
+  const prefix = (rootError && prefixIn(rootError)) ?? defaultPrefix;
   const prefixed = clientAt(url + prefix);
   const status = await prefixed.status().catch((error: unknown) => {
     throw RaftError.from(error).code === 'RAFT_NODE_NOT_FOUND' ? (rootError ?? error) : error;
@@ -91,7 +91,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   ],
   [/wrong version number|packet length too long/i, 'the node does not use TLS: write the endpoint with http://'],
   [
-    closedOnPlainHttp,
+    /from http:.*(other side closed|ECONNRESET|HTTP\/1\.1 protocol)/i,
     'check that this is the port of the admin API; if it uses TLS, pass --cacert or an https:// endpoint',
   ],
 ];

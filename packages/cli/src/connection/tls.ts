@@ -3,7 +3,6 @@ import { invalidArgument } from '@raft/core/internal';
 import { type TlsFilesOptions, tlsFiles } from '@raft/security';
 import { readCertificateFile } from '@raft/security/internal';
 import type { Io } from '../io.js';
-import { withPassphraseVariable } from '../released-wording.js';
 
 /** The paths of the files for TLS to the admin API. */
 export interface TlsPaths {
@@ -20,7 +19,7 @@ export function readKeyPair(files: TlsFilesOptions, { RAFT_PASSPHRASE }: Io['env
   try {
     return tlsFiles({ ...files, keyPassphrase: RAFT_PASSPHRASE || undefined, checkIntervalMs: 0 }).current;
   } catch (cause) {
-    const message = withPassphraseVariable(RaftError.from(cause).message);
+    const message = RaftError.from(cause).message.replace('keyPassphrase', 'RAFT_PASSPHRASE');
     throw new RaftError('RAFT_INVALID_CONFIG', message, { cause });
   }
 }

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { RaftError } from '@raft/core';
 import { makeDirectoryDurably, replaceDurably } from '@raft/core/internal';
 import { levelStorage } from '@raft/storage-level';
-import { saysStoreIsInUse } from '../released-wording.js';
 import { isMember, isObject, type MemberConfig } from './members.js';
 import { messageOf } from './report.js';
 
@@ -114,7 +114,7 @@ async function lock(path: string): Promise<() => Promise<void>> {
   try {
     await storage.open();
   } catch (error) {
-    if (!saysStoreIsInUse(messageOf(error))) throw error;
+    if (RaftError.from(error).details.inUse !== true) throw error;
     throw new Error(`another cluster runs on ${path}. Stop it first, or use other data with --data DIR --port BASE`, {
       cause: error,
     });

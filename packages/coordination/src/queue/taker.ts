@@ -123,7 +123,7 @@ export class Taker<T> {
     const { clock } = this.#api.kv;
     await consumer.wait(signal);
     signal.throwIfAborted();
-    const sent = consumer.claim(1, signal);
+    const sent = consumer.claim(1);
     // Aborting a sent claim would hide its job until the claim expires. So wait briefly, and release a job that arrives
     // later.
     using scope = new Scope(signal);

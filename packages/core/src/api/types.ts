@@ -330,6 +330,8 @@ export interface Stats {
   readonly quotaBytes?: number;
   /** The share of the store's disk that is in use, from 0 to 1. Absent unless the store has `diskSpace`. */
   readonly diskUsedRatio?: number;
+  /** Set while this node rejects writes, because a disk is below its free-space reserve. */
+  readonly rejectsWrites?: true;
   readonly uptimeMs: number;
   /** Wall-clock milliseconds; 0 before the start. */
   readonly startedAt: number;

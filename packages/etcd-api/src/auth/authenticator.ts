@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { silentLogger } from '@raft/core';
-import type { KvPrincipal } from '@raft/kv/etcd';
+import type { KvPrincipal } from '@raft/kv/access';
 import { accessControl, type Role } from '@raft/security';
 import { credentialRoleOf } from '@raft/security/internal';
 import type { Backend } from '../backend.js';

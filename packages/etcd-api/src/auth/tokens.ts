@@ -1,6 +1,6 @@
 /** A token is `user.login.expiry.signature`, signed with the key of the user's password. Members keep no list of them. */
 import { type KeyObject, sign, verify } from 'node:crypto';
-import type { AccessView } from '@raft/kv/etcd';
+import type { AccessView } from '@raft/kv/access';
 import { publicKeyOf } from './passwords.js';
 
 /** Clients log in again when they are told that their token is invalid. */

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { type AccessChange, type AccessView, etcdKeysOf, type Permission, permissionRange } from '@raft/kv/etcd';
+import type { AccessChange, AccessView, Permission } from '@raft/kv/access';
+import { etcdKeysOf, permissionRange } from '@raft/kv/etcd';
 import type { Caller } from '../auth/caller.js';
 import { Passwords } from '../auth/passwords.js';
 import { tokenOf } from '../auth/tokens.js';

@@ -41,10 +41,10 @@ export function* render(
   return { op: operation.op, pairs, count: operation.op === 'put' ? 1 : count, more, revision };
 }
 
-export function eventOf({ key: stored, number, record, previous }: Change, form: ValueForm): EtcdEvent {
+export function eventOf({ key: stored, number, record, previous }: Change): EtcdEvent {
   const key = byteKey(stored);
   const pair = (one: KvRecord | undefined): EtcdPair | null =>
-    one === undefined || one === droppedRecord ? null : pairOf(key, form(one.text), one);
+    one === undefined || one === droppedRecord ? null : pairOf(key, one.text, one);
   return { key, revision: number, pair: pair(record), previous: pair(previous) };
 }
 

@@ -3,7 +3,7 @@ import type { KvPrincipal } from '../access/types.js';
 import { Refusal } from '../engine/refusal.js';
 import type { OpenCursor, Watches } from '../watch/watches.js';
 import { keysOf, storedScopeOf } from './keys.js';
-import { asStored, eventOf, failureOf } from './render.js';
+import { eventOf, failureOf } from './render.js';
 import type { EtcdCursor, EtcdFailed, EtcdKeys, EtcdWatchSource } from './types.js';
 
 /** The history of this member, for the server in the same process. */
@@ -61,7 +61,7 @@ export class EtcdWatches implements EtcdWatchSource {
 function take(cursor: OpenCursor): Exclude<ReturnType<EtcdCursor['take']>, EtcdFailed> {
   try {
     const { changes, through } = cursor.take();
-    return { events: changes.map((change) => eventOf(change, asStored)), through };
+    return { events: changes.map(eventOf), through };
   } catch (error) {
     if (error instanceof Refusal && error.reason.kind === 'compacted') return { oldest: error.reason.oldest };
     throw error;

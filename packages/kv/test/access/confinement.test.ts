@@ -226,15 +226,13 @@ const tables = {
       txn: (t) => etcd(...comparisons(t), branch({ failure: etcdRanges(t) })),
       ...Object.fromEntries(['status', 'watches', 'leases', 'clientUrls'].map((op) => [op, always(...etcd({ op }))])),
       leaseKeys: ({ lease }) => etcd({ op: 'leaseKeys', lease }),
-      events: (t) => etcd({ op: 'events', ...t.range, from: 2 }),
     },
   },
   watches: {
-    names: ['keys', 'etcd'],
+    names: ['keys'],
     send: 'watch',
     cases: {
       keys: ({ key, p }) => [{ key }, { prefix: p }, { start: 'a/', end: `${p}z` }],
-      etcd: never({ type: 'etcd' }),
     },
   },
 };

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, timersThatKeepAlive, until } from '../../../../tooling/vitest/virtual-clock.ts';
-import { changeAccess } from '../../src/etcd/index.ts';
+import { changeAccess } from '../../src/access/index.ts';
 import { KvClient } from '../../src/index.ts';
 import { userWith } from '../support/users.ts';
 

@@ -6,6 +6,7 @@ import { times } from '../../../../tooling/vitest/lists.ts';
 import { LoneMap, set } from '../../../../tooling/vitest/lone-map.ts';
 import { bytesOfText, textOfBytes } from '../../src/etcd/bytes.ts';
 import { KvStateMachine } from '../../src/index.ts';
+import { inProcess } from '../../src/protocol.ts';
 import { byteKey, storedKey } from '../../src/store/byte-keys.ts';
 
 const put = (key: string, lease = '') => ({ op: 'put', key, text: '1', lease, previous: false });
@@ -93,7 +94,7 @@ it('a snapshot keeps keys, past revisions, the compaction and the client URLs', 
 });
 
 it('a native watch fails as compacted if an etcd compaction has removed one of two lease expiries in the log entry where it starts', () => {
-  const { machine, next, write, read } = upgraded();
+  const { machine, next, write } = upgraded();
   for (const lease of ['1', '2']) {
     write({ op: 'grant', lease, ttlMs: 10 });
     write(put(lease, lease));
@@ -101,7 +102,10 @@ it('a native watch fails as compacted if an etcd compaction has removed one of t
   const wake = next(10);
   machine.onWake(wake);
   write({ op: 'compact', revision: 5 });
-  expect(read({ op: 'events', key: '\0', end: '\0', from: 5 }).events).toMatchObject([{ key: '2', pair: null }]);
+  const { watches } = machine.query({ type: 'etcd', request: { op: 'watches' }, [inProcess]: true });
+  expect(watches.open({ key: '\0', end: '\0' }, 5, true, () => {}).take().events).toMatchObject([
+    { key: '2', pair: null },
+  ]);
   expect(() => machine.openWatch({ prefix: '' }, { from: wake.index, notify() {} }).take()).toThrow('compacted');
 });
 

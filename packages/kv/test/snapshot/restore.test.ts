@@ -75,8 +75,9 @@ describe.each(Object.keys(disasters))('after a %s', (name) => {
         await expect(kv.get('config', { revision })).rejects.toMatchObject(compacted);
         await expect(kv.watch({ key: 'config', from: revision + 1 }).next()).rejects.toMatchObject(compacted);
       }
-      const events = { op: 'events', key: 'config', end: '', from: lost.etcd + 1 };
-      expect((await readEtcd(cluster.nodes.get(id), events)).value.oldest).toBeGreaterThan(lost.etcd + 1);
+      const { watches } = (await readEtcd(cluster.nodes.get(id), { op: 'watches' })).value;
+      const cursor = watches.open({ key: 'config', end: '' }, lost.etcd + 1, true, () => {});
+      expect(cursor.take().oldest).toBeGreaterThan(lost.etcd + 1);
       expect((await kv.get('config', { revision: restoredRevision })).value).toBe('kept');
       expect((await kv.watch({ key: 'config', from: restoredRevision + 1 }).next()).value.version).toBe(index);
     }

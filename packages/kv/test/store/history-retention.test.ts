@@ -112,13 +112,12 @@ describe('a watch', () => {
     const map = new LoneMap();
     const ahead = new LoneMap();
     const cursor = (await readEtcd(map, { op: 'watches' })).value.watches.open(range(), 2, false, () => {});
-    const all = liveWatch(map, { type: 'etcd' });
     cursor.take();
     for (const key of 'ab') await writeEtcd(map, put(key));
     for (const key of 'abc') await writeEtcd(ahead, put(key));
-    const taken = () => [cursor, all].map((one) => keysOf(one.take().events).join(''));
-    expect(taken()).toEqual(['ab', 'ab']);
+    const taken = () => keysOf(cursor.take().events).join('');
+    expect(taken()).toEqual('ab');
     await map.machine.restore(cut(await bytesOf(ahead.machine.snapshot())), { index: ahead.index });
-    expect(taken()).toEqual(['c', 'c']);
+    expect(taken()).toEqual('c');
   });
 });

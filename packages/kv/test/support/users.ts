@@ -1,5 +1,5 @@
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
-import { bytePrefixRange, changeAccess } from '../../src/etcd/index.ts';
+import { bytePrefixRange, changeAccess } from '../../src/access/index.ts';
 import { KvClient } from '../../src/index.ts';
 
 export const permit = (role, prefix, access = 'readwrite') => ({

@@ -3,7 +3,6 @@
  * checks its commands itself. This file covers queries, and calls through members that lack the state machine.
  */
 import { type ClusterInfo, type NodeInfo, RaftError } from '@raft/core';
-import { saysUnknownToMap } from '../released-wording.js';
 import { notDeployed } from './messages.js';
 
 /**
@@ -33,16 +32,18 @@ export function clusterAsker(clusterInfo: (options: { readonly timeoutMs: number
 
 type CallKind = 'command' | 'query';
 
+const unknownToMap = /a (?:command's type must be set, cas|query's type must be get, range|watch has no field 'type')/;
+
 /**
  * The map's rejection is the result of a logged command, so it cannot get a code of its own. Its codes rule out the
  * errors of a state machine that uses the same words: only `validate` gives a command `RAFT_INVALID_COMMAND`, and what a
  * query throws is `RAFT_COMMAND_REJECTED`.
  */
 function hasReachedMap({ code, message, details }: RaftError, kind: CallKind): boolean {
-  if (kind === 'query') return code === 'RAFT_INVALID_COMMAND' && saysUnknownToMap(message);
+  if (kind === 'query') return code === 'RAFT_INVALID_COMMAND' && unknownToMap.test(message);
   const reason: { readonly code?: unknown; readonly problem?: unknown } = Object(details.reason);
   const isInvalid = code === 'RAFT_COMMAND_REJECTED' && reason.code === 'INVALID_COMMAND';
-  return isInvalid && typeof reason.problem === 'string' && saysUnknownToMap(reason.problem);
+  return isInvalid && typeof reason.problem === 'string' && unknownToMap.test(reason.problem);
 }
 
 /**

@@ -1,13 +1,12 @@
 import { forOperators } from '@raft/config/internal';
 import type { RaftError } from '@raft/core';
-import { withoutConfigFile } from '../released-wording.js';
 
 const calls =
   /\b(?:why|backup|recoverCluster|(?:add|remove|update|replace|promote|demote)Node)\((?:'[^']*'|\{[^}]*\})?\)/g;
 
 /** The core's advice names methods of `RaftNode`. A user of `joinCluster` has the command `raft` instead. */
 export function withCommands(text: string): string {
-  return text.replace(calls, (call) => withoutConfigFile(forOperators(call).replace('raft ', 'raft --dir DIR ')));
+  return text.replace(calls, (call) => forOperators(call).replace('raft ', 'raft --dir DIR ').replace(' -c FILE', ''));
 }
 
 /** The failures whose message the core has written alone. Others can quote the application's own words. */

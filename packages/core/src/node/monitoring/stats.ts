@@ -5,7 +5,7 @@ import { clusterInfo } from './cluster-info.js';
 
 interface AnyRuntime extends Described {
   readonly elections: { readonly won: number; readonly failed: number };
-  readonly disk: { readonly space: DiskSpace | null };
+  readonly disk: { readonly space: DiskSpace | null; readonly why: string | null };
   readonly snapshots: { readonly total: number };
   readonly proposals: { readonly pending: number };
   readonly sessions: { readonly size: number };
@@ -37,6 +37,7 @@ export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats
     ...consensusStats(runtime),
     ...operationStats(runtime),
     ...latencyStats(runtime),
+    ...(live?.disk.why && { rejectsWrites: true }),
     ...(usage && { stateBytes: usage.bytes, quotaBytes: usage.quotaBytes }),
     ...(space && space.totalBytes > 0 && { diskUsedRatio: 1 - space.freeBytes / space.totalBytes }),
   };

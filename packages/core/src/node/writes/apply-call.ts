@@ -3,7 +3,7 @@ import { EntryType, type Proposal } from '../../contracts/entry-block.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { shownNumber } from '../../contracts/shown.js';
-import { withoutNothingHappened } from '../../util/released-wording.js';
+import { withoutNothingHappened } from '../../util/nothing-happened.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 import type { Burst } from './queue-growth.js';
