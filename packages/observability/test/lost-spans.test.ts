@@ -8,14 +8,14 @@ const key = Symbol.for('opentelemetry.js.api.1');
 const registerSdk = () => trace.setGlobalTracerProvider(new NodeTracerProvider({ sampler: new AlwaysOffSampler() }));
 
 let warnings: string[];
-let tools: typeof import('../src/index.js');
+let tools: typeof import('../src/index.js') & typeof import('../src/internal.js');
 
 beforeEach(async () => {
   warnings = [];
   vi.spyOn(process, 'emitWarning').mockImplementation((text) => warnings.push(String(text)));
   // A process gives each warning once.
   vi.resetModules();
-  tools = await import('../src/index.js');
+  tools = { ...(await import('../src/index.js')), ...(await import('../src/internal.js')) };
 });
 afterEach(() => {
   trace.disable();
