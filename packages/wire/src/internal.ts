@@ -8,7 +8,7 @@ export { compressMessage, decompressMessage, deflateFeature } from './compressio
 export { decodeHandshake, decodeHandshakeReply, encodeHandshake, encodeHandshakeReply } from './handshake/codec.js';
 export type { Handshake, HandshakeReply } from './handshake/handshake.js';
 export { supportedVersions } from './handshake/handshake.js';
-export { checkHandshake, refusalError } from './handshake/rules.js';
+export { checkHandshake, checkReply, refusalError } from './handshake/rules.js';
 export { protoFile } from './proto-file.js';
 export { hostAndPort } from './transport/address.js';
 export { frameOf } from './transport/carrier.js';

@@ -9,8 +9,8 @@ import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/c
 import { releaseNumber } from '@raft/core/internal';
 import { KvStateMachine } from '@raft/kv';
 import { joinCluster } from '@raft/node';
-import { checkHandshake, checkReply, supportedVersions } from '@raft/wire';
 import { clientProtocol, releaseHeader } from '@raft/wire/client';
+import { checkHandshake, checkReply, supportedVersions } from '@raft/wire/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { versionIn } from '../../compat/checkout.mjs';
