@@ -31,7 +31,7 @@ it('a certificate that is not valid yet fails the inspection', async () => {
 it('a node without a storage.type keeps its LevelDB data, and one with a type rejects them', async () => {
   const file = join(folder, 'level.yaml');
   const configure = (type: string) =>
-    writeFileSync(file, `consensus: { node_id: a, storage: { ${type} path: ${folder}/level } }`);
+    writeFileSync(file, `consensus: { node_id: a, bind_addr: localhost, storage: { ${type} path: ${folder}/level } }`);
   configure('type: level,');
   const { storage } = await createStorage(file, { env: {} });
   await storage.open();
@@ -71,8 +71,10 @@ it('validate exits with 0 for notes and 2 for warnings, and accepts the output o
   expect(await raft(['start', '-c', file])).toMatchObject({ code: 1, notes: expect.stringContaining('/nope/b') });
   writeFileSync(file, (await raft(['config', 'show', file])).out);
   expect((await validate()).code).toBe(0);
-  writeFileSync(file, 'consensus: { node_id: a, storage: { sync_writes: off } }');
+  writeFileSync(file, 'consensus: { node_id: a, bind_addr: localhost, storage: { sync_writes: off } }');
   expect((await validate()).code).toBe(2);
+  writeFileSync(file, 'consensus: { node_id: a }');
+  expect(await validate()).toMatchObject({ code: 1, notes: expect.stringContaining('cluster_secret must be set') });
 });
 
 it('the disk is measured', async () => {

@@ -45,6 +45,7 @@ it('a missing package is reported with a link to the installation guide', async 
   const observability = { metrics: { enabled: false } };
   const refusal = await rejectionOf({
     node_id: 'a',
+    bind_addr: 'localhost',
     storage: { type: 'boltdb' },
     admin_api: { enabled: false },
     observability,
@@ -54,7 +55,7 @@ it('a missing package is reported with a link to the installation guide', async 
 });
 
 it('the README names, and the CLI depends on, the packages that the defaults need', async () => {
-  const [, missing = ''] = /to install (.+)/.exec(await rejectionOf({ node_id: 'a' }))!;
+  const [, missing = ''] = /to install (.+)/.exec(await rejectionOf({ node_id: 'a', bind_addr: 'localhost' }))!;
   const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
   const named = readme.slice(0, readme.indexOf('## Quick start')).match(/@[\w-]+\/[\w-]+/g);
   const { dependencies } = JSON.parse(await readFile(join(packageDirectory, '../cli/package.json'), 'utf8'));

@@ -133,10 +133,10 @@ export class Inbound implements ConnectionEvents {
   private checkWithoutKey(hello: Handshake): HandshakeResult | undefined {
     const { clusterSecret, allowUnauthenticated } = this.environment.settings;
     if (clusterSecret === undefined) return undefined;
-    if (!isNonce(hello.nonce)) return allowUnauthenticated ? undefined : unauthenticated('no');
+    if (!isNonce(hello.nonce)) return allowUnauthenticated ? undefined : secretMissing;
     // A node of another cluster has another secret too, and that is not the cause to report.
     const handshakeResult = this.events.check(hello);
-    return handshakeResult.accepted ? unauthenticated('a different') : handshakeResult;
+    return handshakeResult.accepted ? secretDiffers : handshakeResult;
   }
 
   private onProof(kind: FrameKind, payload: Buffer, { hello, expected }: NonNullable<typeof this.unproved>): void {
@@ -232,7 +232,9 @@ export class Inbound implements ConnectionEvents {
   }
 }
 
-function unauthenticated(has: 'no' | 'a different'): HandshakeResult {
-  const message = `the dialler has ${has} cluster secret (clusterSecret)`;
+const secretMissing = unauthenticated('the dialler has no cluster secret (clusterSecret)');
+const secretDiffers = unauthenticated('the dialler has a different cluster secret (clusterSecret)');
+
+function unauthenticated(message: string): HandshakeResult {
   return { accepted: false, refusal: { reason: 'authentication', message } };
 }
