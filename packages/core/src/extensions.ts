@@ -4,4 +4,5 @@
  */
 
 export { checkLibrary, type Majors } from './util/library-version.js';
+export { isFixedHost, isLoopbackHost, isPlainOnNetwork } from './util/loopback.js';
 export { agentFor, proxyFor, viaProxy } from './util/proxy.js';

@@ -3,7 +3,7 @@ import type { LoggerLike } from '@raft/core';
 export interface ConsulDiscoveryOptions {
   /** URL of the local agent, or of several agents that are tried in turn. Default `http://127.0.0.1:8500`. */
   readonly url?: string | readonly string[];
-  /** The service under which the nodes are registered; one for each cluster. Default `raft`. */
+  /** The service under which the nodes are registered; one for each cluster. Required unless the node has a `clusterId`. Default `raft`. */
   readonly serviceName?: string;
   /** An ACL token that may write the service and read the nodes. Default: none. */
   readonly token?: string;

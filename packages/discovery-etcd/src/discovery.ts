@@ -3,6 +3,7 @@ import { pause, type RegistryBackend, type RegistryView, registration, registryD
 import { viaProxy } from '@raft/core/extensions';
 import { RegistrationKeeper } from '@raft/core/internal';
 import { Connection } from './connection.js';
+import { checkCredentials } from './credentials.js';
 import { etcdUrl } from './etcd-client.js';
 import type { EtcdDiscoveryOptions } from './options.js';
 import { EtcdRegistrar } from './registrar.js';
@@ -15,10 +16,13 @@ export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
   );
   const name = `etcd at ${endpoints.join(', ')}${viaProxy(...endpoints.map(etcdUrl))}`;
   const where = `the prefix ${options.prefix ?? defaultPrefix} of ${name}`;
-  return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name, where, removal });
+  checkCredentials(endpoints, options);
+  const namingAdvice = options.prefix === undefined ? nameIt : undefined;
+  return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name, where, removal, namingAdvice });
 }
 
 const defaultPrefix = '/raft/default/';
+const nameIt = `give etcdDiscovery a prefix. A cluster that has run without one keeps prefix: '${defaultPrefix}'`;
 const removal = 'a key in etcd expires with its lease, or at once with `etcdctl del`';
 const advice = 'check that the other nodes are running, and use the same prefix and etcd cluster';
 
@@ -61,7 +65,11 @@ class EtcdBackend implements RegistryBackend {
       });
     // A response can lack the header, although the types do not say so.
     if ((header as typeof header | null) === null) throw new Error('its response has no revision');
-    const nodes = kvs.map(({ value }) => nodeIn(value)).filter((node) => node !== null);
+    // The prefix `/raft/orders` also lists the registrations under `/raft/orders-eu`.
+    const nodes = kvs.flatMap(({ key, value }) => {
+      const node = nodeIn(value);
+      return node !== null && key.toString() === this.#prefix + node.id ? [node] : [];
+    });
     const { self } = this.#keeper;
     if (self !== undefined && !kvs.some((entry) => this.#registrar.isOwn(self, entry))) await this.#keeper.check();
     return { nodes, position: header.revision, advice };

@@ -28,6 +28,15 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
 
   selfRegistrationTests({ name: 'etcd', service: () => etcd, ttlMs, setup });
 
+  it('lists no node of a longer prefix', async () => {
+    const stem = `/raft/${randomUUID()}/orders`;
+    const [own, longer] = [stem, `${stem}-eu/`].map((prefix) => etcdDiscovery({ endpoints: [etcd.url], prefix }));
+    await Promise.all([own.start(), longer.start()]);
+    await longer.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
+    expect(await own.getNodes()).toEqual([]);
+    await Promise.all([own.stop(), longer.stop()]);
+  });
+
   it('a registration that failed succeeds when etcd is back', async () => {
     const place = setup();
     const a = place.create();

@@ -33,3 +33,12 @@ it('names the server that does not respond', async () => {
   await expect(away.start()).rejects.toThrow(`etcd at ${url} request failed`);
   await away.stop();
 });
+
+it.each([
+  [{ password: 'secret' }, 'username and password must be given together'],
+  [{ cert: 'pem', endpoints: ['https://etcd:2379'] }, 'cert and key must be given together'],
+  [{ ca: 'pem' }, 'need endpoints that start with https://'],
+  [{ username: 'raft', password: 'secret', endpoints: ['etcd:2379'] }, 'would be sent to etcd:2379 in plain text'],
+])('refuses credentials that it would not use, or would expose: %j', (options, problem) => {
+  expect(() => etcdDiscovery(options)).toThrow(problem);
+});

@@ -55,6 +55,8 @@ export interface RegistryOptions {
   readonly where?: string;
   /** See `DiscoveryDescription.removal`. */
   readonly removal?: string;
+  /** @internal See `Discovery.namingAdvice`. */
+  readonly namingAdvice?: string | undefined;
   /** How long a call may take. Default 10,000. */
   readonly timeoutMs?: number;
   /** Extra time allowed for a long poll. Default 30,000. */
@@ -78,6 +80,7 @@ export function registryDiscovery(backend: RegistryBackend, options: RegistryOpt
 
 class RegistryDiscovery implements Discovery {
   readonly bootstrapRecord?: BootstrapRecord;
+  readonly namingAdvice: string | undefined;
   readonly #backend: RegistryBackend;
   readonly #options: RegistryOptions & Required<Pick<RegistryOptions, 'timeoutMs' | 'refreshIntervalMs'>>;
   readonly #ending = new AbortController();
@@ -90,6 +93,7 @@ class RegistryDiscovery implements Discovery {
 
   constructor(backend: RegistryBackend, options: RegistryOptions) {
     this.#backend = backend;
+    this.namingAdvice = options.namingAdvice;
     const { timeoutMs = 10_000, refreshIntervalMs = 30_000 } = options;
     this.#options = { ...options, timeoutMs, refreshIntervalMs };
     const { bootstrapRecord: record } = backend;

@@ -1,4 +1,15 @@
-import { accessSync, closeSync, constants, fsyncSync, mkdirSync, openSync, realpathSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  type BigIntStats,
+  chmodSync,
+  closeSync,
+  constants,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { StoreErrors } from './errors.js';
 import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
@@ -66,6 +77,21 @@ function createFile(path: string): void {
   }
 }
 
+/**
+ * Closes an existing file or directory that all users may open. LevelDB creates its files as the umask says, so only
+ * their directory protects them. A directory with the sticky bit, such as `/tmp`, is not the store's alone.
+ */
+function keepOthersOut(path: string, { mode, uid }: BigIntStats): void {
+  const isOpenToAll = (mode & 0o007n) !== 0n;
+  const isShared = (mode & 0o1000n) !== 0n;
+  if (!isOpenToAll || isShared || Number(uid) !== process.getuid?.()) return;
+  try {
+    chmodSync(path, Number(mode & 0o6700n));
+  } catch {
+    // Some mounts give all files one mode, and refuse to set it.
+  }
+}
+
 /** A file where a directory is expected, or the reverse, may be the data of another type of store. */
 function rejectOtherShape(path: string, kind: 'file' | 'directory', errors: StoreErrors): void {
   const found = statSync(path, { bigint: true, throwIfNoEntry: false });
@@ -109,6 +135,7 @@ export function claim(path: string, kind: 'file' | 'directory', errors: StoreErr
       throw errors.refused(`this is not a ${kind}. Choose another path`);
     }
     accessSync(path, constants.R_OK | constants.W_OK);
+    keepOthersOut(path, found);
     const release = claimName(`${found.dev}:${found.ino}`, errors);
     return { path: realpathSync(path), release };
   } catch (error) {

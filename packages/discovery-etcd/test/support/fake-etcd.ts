@@ -25,7 +25,10 @@ const value = Buffer.from(JSON.stringify({ id: 'a', address: '127.0.0.1', port: 
 
 /** The node `a`, at revision 5. */
 export const sense = message(
-  Buffer.concat([field(1, revision), field(2, Buffer.concat([field(1, Buffer.from('/a')), field(5, value)]))]),
+  Buffer.concat([
+    field(1, revision),
+    field(2, Buffer.concat([field(1, Buffer.from('/raft/default/a')), field(5, value)])),
+  ]),
 );
 
 /** A gRPC server with scripted responses. */
