@@ -11,10 +11,15 @@ export interface AdminApiOptions {
   /** The path under which the routes are served. Default `/consensus`. */
   readonly pathPrefix?: string;
   /**
-   * Authentication and roles: `accessControl` of `@raft/security`. Default: none, and the server listens on loopback
-   * only.
+   * Authentication and roles: `accessControl` of `@raft/security`. Without it, `adminServer` listens on loopback only,
+   * and `adminApi` needs `allowUnauthenticated`.
    */
   readonly access?: AccessControl;
+  /**
+   * Allows serving without `access`: in a server of your own that checks its callers, beyond loopback, or under a host
+   * name other than `localhost`, as behind a proxy or in a container. Default false.
+   */
+  readonly allowUnauthenticated?: boolean;
   /** Lets `GET /metrics` be read without a token. Default false. */
   readonly openMetrics?: boolean;
   /**
@@ -69,11 +74,6 @@ export interface AdminServerOptions extends AdminApiOptions {
   readonly maxBufferedBytes?: number;
   /** The same for one connection. Default: half of that. */
   readonly maxConnectionBufferedBytes?: number;
-  /** Default: plain HTTP. With `mutual`, a client may present a certificate, which can carry its role. */
+  /** Default: plain HTTP. With `mutual`, a client may present a certificate, which can carry its role. That needs `access`. */
   readonly tls?: TlsOptions;
-  /**
-   * Allows serving without `access` beyond loopback, or under a host name other than `localhost`, as behind a proxy or
-   * in a container. Default false.
-   */
-  readonly allowUnauthenticated?: boolean;
 }

@@ -8,7 +8,11 @@ import { handshakeOf } from '../src/clients/upgrade.js';
 function permitOf(owner, validUntil = Number.POSITIVE_INFINITY) {
   const authenticator = tokenAuthenticator({ tokens: [{ token: 't', ...owner }] });
   const node = { access: { hasUser: () => true, principalOf: () => undefined } };
-  const permit = new Permit(new Identities(node, accessControl({ authenticator })), { token: 't' }, validUntil);
+  const permit = new Permit(
+    new Identities(node, accessControl({ authenticator })),
+    { token: 't', address: '127.0.0.1' },
+    validUntil,
+  );
   return { permit, giveTo: (next) => authenticator.replace({ tokens: [{ token: 't', ...next }] }) };
 }
 

@@ -55,7 +55,9 @@ describe('a token', () => {
     };
     const body = new ReadableStream({ pull }, { highWaterMark: 0 });
     const init = { method: 'POST', headers: as('read'), body, duplex: 'half' };
-    expect(await statusOf(api.fetch(new Request('http://localhost/consensus/read', init)))).toBe(401);
+    expect(
+      await statusOf(api.fetch(new Request('http://localhost/consensus/read', init), { address: '127.0.0.1' })),
+    ).toBe(401);
   });
 
   it('is not needed without access control', async () => {
@@ -125,9 +127,19 @@ describe('the least role', () => {
 
 it('the audit log names the member of a change, marks a dry run, and has no address unless it is given one', async () => {
   const audit = [];
-  const { post } = await startApi({ access: newAccess({ onAudit: (record) => audit.push(record) }) });
-  await post('/nodes/remove', { node_id: 'n9', dry_run: true }, as('admin'));
-  await post('/leadership/transfer', { target_node_id: 'n9' }, as('admin'));
+  const apiKey = 'k'.repeat(16);
+  const authenticator = tokenAuthenticator({ apiKey });
+  const { api } = await startApi({ access: accessControl({ authenticator, onAudit: (record) => audit.push(record) }) });
+  const post = (path, body) =>
+    api.fetch(
+      new Request(`http://localhost/consensus${path}`, {
+        method: 'POST',
+        headers: as(apiKey),
+        body: JSON.stringify(body),
+      }),
+    );
+  await post('/nodes/remove', { node_id: 'n9', dry_run: true });
+  await post('/leadership/transfer', { target_node_id: 'n9' });
   expect(audit).toMatchObject([
     { what: 'POST /nodes/remove n9 (dry run)', from: 'unknown' },
     { what: 'POST /leadership/transfer n9', from: 'unknown' },

@@ -119,6 +119,7 @@ describe('a user', () => {
     const headers = { authorization: 'Bearer a', 'content-type': 'application/json' };
     const response = await api.fetch(
       new Request('http://localhost/consensus/read', { method: 'POST', headers, body: '"k"' }),
+      { address: '127.0.0.1' },
     );
     await api.close();
     expect(response.status).toBe(403);
@@ -170,6 +171,7 @@ describe('a user', () => {
       (
         await api.fetch(
           new Request('http://localhost/consensus/status', { headers: { authorization: `Bearer ${token}` } }),
+          { address: '127.0.0.1' },
         )
       ).status;
     const read = vi.spyOn(node, 'read').mockRejectedValue(new RaftError('RAFT_NO_LEADER', 'no leader'));

@@ -1,5 +1,5 @@
-import { isIP } from 'node:net';
 import { RaftError } from '@raft/core';
+import { isFixedHost } from '@raft/core/extensions';
 import { rejectCrossSite } from '@raft/middleware';
 
 export async function rejectForeignPages(request: Request, allowedOrigins: readonly string[]): Promise<void> {
@@ -14,7 +14,7 @@ export async function rejectForeignPages(request: Request, allowedOrigins: reado
  */
 export function rejectForeignNames({ url }: Request): void {
   const { hostname } = new URL(url);
-  if (hostname === 'localhost' || hostname.endsWith('.localhost') || isIP(hostname.replace(/[[\]]/g, '')) !== 0) return;
+  if (isFixedHost(hostname)) return;
   const next = 'use 127.0.0.1, or set the option access, or set allowUnauthenticated behind a proxy';
   throw new RaftError('RAFT_FORBIDDEN', `the host name ${hostname} is not allowed: ${next}`);
 }

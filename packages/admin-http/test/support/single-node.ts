@@ -29,9 +29,10 @@ export async function startNode(stateMachine?) {
 
 /** The admin API of `node`, without a socket. */
 export function apiOf(node, options = {}) {
-  const api = adminApi(node, options);
+  const api = adminApi(node, { allowUnauthenticated: true, ...options });
   onTestFinished(() => api.close());
-  const send = (path, init) => api.fetch(new Request(`http://localhost/consensus${path}`, init));
+  const send = (path, init) =>
+    api.fetch(new Request(`http://localhost/consensus${path}`, init), { address: '127.0.0.1' });
   return {
     api,
     get: (path, headers = {}) => send(path, { headers }),

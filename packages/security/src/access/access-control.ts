@@ -4,6 +4,7 @@ import { Audit, type AuditRecord, type Entry } from './audit.js';
 import { credentialRoleOf, userOfCertificate } from './certificate-role.js';
 import { FailureLimiter } from './failure-limiter.js';
 import { includesRole, type Role } from './roles.js';
+import { isTooShortFrom, minSecretLength } from './strength.js';
 import type { Principal, TokenAuthenticator, UserPrincipal } from './token-authenticator.js';
 
 export interface AccessControlOptions {
@@ -36,7 +37,7 @@ export interface AccessRequest {
    * set.
    */
   readonly address: string;
-  /** The caller's token. */
+  /** The caller's token. Unless `address` is loopback, one of fewer than 16 characters is rejected. */
   readonly token?: string | undefined;
   /** The caller's certificate, verified by TLS. Used when there is no token. */
   readonly certificate?: Pick<PeerCertificate, 'subject' | 'subjectaltname'> | undefined;
@@ -78,6 +79,8 @@ export interface AccessControl {
   perform<T>(request: AccessRequest, operation: (principal: Principal) => T | Promise<T>): Promise<T>;
   /** @internal The user that a configured token or a certificate stands for. It neither audits nor limits guesses. */
   userOf?(credentials: Pick<AccessRequest, 'token' | 'certificate'>): string | undefined;
+  /** @internal See `TokenAuthenticator.shortTokens`. */
+  shortTokens?(): readonly string[];
   /** @internal Writes a record. `error` is undefined for a success. */
   audit?(entry: Entry, error?: unknown): void;
 }
@@ -160,6 +163,10 @@ class Access implements AccessControl {
     return authenticator?.userOf ? authenticator.userOf(token) : undefined;
   }
 
+  shortTokens(): readonly string[] {
+    return this.#options.authenticator?.shortTokens?.() ?? [];
+  }
+
   audit(entry: Entry, error?: unknown): void {
     const isDenial = error instanceof RaftError && ['RAFT_FORBIDDEN', 'RAFT_UNAUTHENTICATED'].includes(error.code);
     if (isDenial) this.#audit.rejected(entry, error);
@@ -197,12 +204,16 @@ class Access implements AccessControl {
 
   #byToken(token: string, { address, users, wasAccepted }: Request): AnyPrincipal {
     const mayBeGuess = wasAccepted !== true && token.length < unguessableLength;
-    const owner = this.#ownerOf(token, users);
+    const isTooShort = isTooShortFrom(address, token);
+    const owner = isTooShort ? undefined : this.#ownerOf(token, users);
     if (owner !== undefined && (!mayBeGuess || this.#limiter.admits(address, owner.name))) return owner;
     // A blocked token fails exactly as a wrong one does, or a correct guess would stand out.
     const waitMs = this.#limiter.failed(address, mayBeGuess ? token : undefined);
     if (waitMs > 0) throw rateLimited(waitMs);
-    throw new RaftError('RAFT_UNAUTHENTICATED', 'the token is not valid on this node; check whether it was replaced');
+    const next = isTooShort
+      ? `beyond loopback, a token needs ${minSecretLength} characters or more`
+      : 'check whether it was replaced';
+    throw new RaftError('RAFT_UNAUTHENTICATED', `the token is not valid on this node; ${next}`);
   }
 }
 

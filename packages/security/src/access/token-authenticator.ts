@@ -1,6 +1,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { configError } from '../errors.js';
 import { credentialRoles, type GrantedRole, isCredentialRole, isRole, type Role } from './roles.js';
+import { minSecretLength } from './strength.js';
 
 /** An authenticated caller. */
 export interface Principal {
@@ -19,7 +20,7 @@ export interface AccessToken {
   /** The name in the audit log. With the role `user`, also the name of that user. */
   readonly name: string;
   readonly role: GrantedRole;
-  /** The secret. Make it long and random: `openssl rand -base64 32`. */
+  /** The secret. Make it long and random: `openssl rand -base64 32`. Beyond loopback, it needs 16 characters or more. */
   readonly token: string;
 }
 
@@ -38,6 +39,8 @@ export interface TokenAuthenticator {
   userOf?(token: string): string | undefined;
   /** @internal The name in a token with the role `monitor`. */
   monitorOf?(token: string): string | undefined;
+  /** @internal The names of the tokens that are too short for use beyond loopback. */
+  shortTokens?(): readonly string[];
   /**
    * Replaces all tokens atomically.
    *
@@ -69,6 +72,7 @@ class Tokens implements TokenAuthenticator {
   readonly #secret = randomBytes(32);
   #known: readonly KnownToken[] = [];
   #hasUsers = false;
+  #short: readonly string[] = [];
 
   constructor(options: TokenOptions) {
     this.replace(options);
@@ -89,11 +93,16 @@ class Tokens implements TokenAuthenticator {
     return found?.role === 'monitor' ? found.name : undefined;
   }
 
+  shortTokens(): readonly string[] {
+    return this.#short;
+  }
+
   replace({ apiKey, tokens = [] }: TokenOptions): void {
     const all = apiKey === undefined ? tokens : [{ token: apiKey, name: 'api-key', role: 'admin' as const }, ...tokens];
     const problems = [...problemsOf(all)];
     if (problems.length > 0) throw configError('access tokens', problems);
     this.#known = all.map(({ token, name, role }) => ({ name, role, digest: this.#digestOf(token) }));
+    this.#short = all.filter(({ token }) => token.length < minSecretLength).map(({ name }) => name);
     this.#hasUsers = all.some(({ role }) => role === 'user');
   }
 

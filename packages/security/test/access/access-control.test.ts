@@ -11,7 +11,7 @@ import {
 import { describe, expect, it, vi } from 'vitest';
 import { recordingLogger } from '../support/logger.js';
 
-const tokens = roles.map((role) => ({ token: `${role} token`, role, name: `${role}er` }));
+const tokens = roles.map((role) => ({ token: `${role} token, guessable`, role, name: `${role}er` }));
 
 function setUp(options: AccessControlOptions = {}) {
   const records: AuditRecord[] = [];
@@ -35,9 +35,9 @@ describe('access', () => {
   it('is granted to the required role and to higher roles', () => {
     const { outcome } = setUp();
     const allowed = (role: Role) =>
-      roles.filter((needed) => outcome({ token: `${role} token`, role: needed }).endsWith('er'));
+      roles.filter((needed) => outcome({ token: `${role} token, guessable`, role: needed }).endsWith('er'));
     expect(roles.map(allowed)).toEqual([['read'], ['read', 'write'], ['read', 'write', 'admin']]);
-    expect(outcome({ token: 'read token', role: 'admin' })).toBe('RAFT_FORBIDDEN');
+    expect(outcome({ token: 'read token, guessable', role: 'admin' })).toBe('RAFT_FORBIDDEN');
   });
 
   it('to data is denied to the role monitor', () => {
@@ -75,19 +75,24 @@ describe('an address that sends wrong tokens', () => {
     const { outcome, clock, access } = setUp();
     for (let n = 0; n < 10; n++) expect(outcome(guess(n))).toBe('RAFT_UNAUTHENTICATED');
     clock.ms = 59_000;
-    const request = { action: 'GET /status', role: 'read', address: '10.0.0.1', token: 'read token' } as const;
+    const request = {
+      action: 'GET /status',
+      role: 'read',
+      address: '10.0.0.1',
+      token: 'read token, guessable',
+    } as const;
     expect(() => access.authorize(request)).toThrow(
       expect.objectContaining({ code: 'RAFT_RATE_LIMITED', retryable: true, details: { retryAfterMs: 1000 } }),
     );
-    expect(outcome({ token: 'read token', address: '10.0.0.2' })).toBe('reader');
+    expect(outcome({ token: 'read token, guessable', address: '10.0.0.2' })).toBe('reader');
     clock.ms = 60_000;
-    expect(outcome({ token: 'read token' })).toBe('reader');
+    expect(outcome({ token: 'read token, guessable' })).toBe('reader');
   });
 
   it('does not lock others out with revoked tokens of users', () => {
     const { outcome } = setUp();
     for (let n = 0; n < 20; n++) outcome({ token: `raft-user.${String(n).padStart(43, 'a')}` });
-    expect(outcome({ token: 'admin token' })).toBe('adminer');
+    expect(outcome({ token: 'admin token, guessable' })).toBe('adminer');
   });
 
   it('never blocks a token that is too long to guess', () => {
@@ -103,46 +108,46 @@ describe('an address that sends wrong tokens', () => {
 
   it('blocks a short token that it has used before only after a hundred', () => {
     const { outcome } = setUp();
-    outcome({ token: 'read token' });
-    outcome({ token: 'admin token', address: '10.0.0.2' });
+    outcome({ token: 'read token, guessable' });
+    outcome({ token: 'admin token, guessable', address: '10.0.0.2' });
     for (let n = 0; n < 98; n++) outcome(guess(n));
-    expect(outcome({ token: 'admin token' })).toBe('RAFT_RATE_LIMITED');
-    expect(outcome({ token: 'read token' })).toBe('reader');
+    expect(outcome({ token: 'admin token, guessable' })).toBe('RAFT_RATE_LIMITED');
+    expect(outcome({ token: 'read token, guessable' })).toBe('reader');
     outcome(guess('last'));
-    expect(outcome({ token: 'read token' })).toBe('RAFT_RATE_LIMITED');
+    expect(outcome({ token: 'read token, guessable' })).toBe('RAFT_RATE_LIMITED');
   });
 
   it('keeps the connections that were accepted before', () => {
     const { outcome } = setUp();
     for (let n = 0; n < 10; n++) outcome(guess(n));
-    const open = { token: 'read token', wasAccepted: true };
+    const open = { token: 'read token, guessable', wasAccepted: true };
     expect(outcome(open)).toBe('reader');
   });
 
   it('does not lock others out by repeating one token', () => {
     const { outcome, authenticator } = setUp();
-    const results = Array.from({ length: 12 }, () => outcome({ token: 'old' }));
+    const results = Array.from({ length: 12 }, () => outcome({ token: 'an old, guessable token' }));
     expect(results.indexOf('RAFT_RATE_LIMITED')).toBe(10);
-    expect(outcome({ token: 'read token' })).toBe('reader');
-    authenticator.replace({ tokens: [{ token: 'old', role: 'read', name: 'back again' }] });
-    expect(outcome({ token: 'old' })).toBe('back again');
+    expect(outcome({ token: 'read token, guessable' })).toBe('reader');
+    authenticator.replace({ tokens: [{ token: 'an old, guessable token', role: 'read', name: 'back again' }] });
+    expect(outcome({ token: 'an old, guessable token' })).toBe('back again');
   });
 
   it('is recognized in any notation, and by its /64 network with IPv6', () => {
     const { outcome } = setUp({ maxFailures: 3 });
     for (const address of ['::ffff:10.0.0.1', '10.0.0.1', '::FFFF:10.0.0.1']) outcome({ ...guess(address), address });
-    expect(outcome({ token: 'read token' })).toBe('RAFT_RATE_LIMITED');
+    expect(outcome({ token: 'read token, guessable' })).toBe('RAFT_RATE_LIMITED');
     for (const address of ['2001:db8::1', '2001:0db8:0:0:ffff::2', '2001:db8::a:b:c:d']) {
       outcome({ ...guess(address), address });
     }
-    expect(outcome({ token: 'read token', address: '2001:db8::7' })).toBe('RAFT_RATE_LIMITED');
-    expect(outcome({ token: 'read token', address: '2001:db8:0:1::7' })).toBe('reader');
+    expect(outcome({ token: 'read token, guessable', address: '2001:db8::7' })).toBe('RAFT_RATE_LIMITED');
+    expect(outcome({ token: 'read token, guessable', address: '2001:db8:0:1::7' })).toBe('reader');
   });
 
   it('is evicted, oldest first, when too many are tracked', () => {
     const { outcome } = setUp({ maxFailures: 1, maxFailingAddresses: 2 });
     for (const address of ['a', 'b', 'c']) outcome({ token: 'wrong', address });
-    const results = ['a', 'b', 'c'].map((address) => outcome({ token: 'read token', address }));
+    const results = ['a', 'b', 'c'].map((address) => outcome({ token: 'read token, guessable', address }));
     expect(results).toEqual(['reader', 'RAFT_RATE_LIMITED', 'RAFT_RATE_LIMITED']);
   });
 });
@@ -153,11 +158,13 @@ describe('the audit log', () => {
   it('records caller, action, address and result', async () => {
     const { access, records, clock } = setUp();
     clock.ms = 5;
-    const token = 'admin token';
+    const token = 'admin token, guessable';
     expect(await access.perform({ ...request, token }, ({ name }) => `done for ${name}`)).toBe('done for adminer');
     const failure = new RaftError('RAFT_NOT_LEADER', 'no');
     await expect(access.perform({ ...request, token }, () => Promise.reject(failure))).rejects.toBe(failure);
-    await expect(access.perform({ ...request, token: 'read token' }, () => 'never')).rejects.toThrow('requires admin');
+    await expect(access.perform({ ...request, token: 'read token, guessable' }, () => 'never')).rejects.toThrow(
+      'requires admin',
+    );
     await expect(access.perform(request, () => 'never')).rejects.toThrow('send a token');
     const common = { time: 1_000_005, what: 'POST /snapshot', from: '10.0.0.1' };
     expect(records).toEqual([
@@ -176,7 +183,7 @@ describe('the audit log', () => {
         throw new Error('the disk is full');
       },
     });
-    expect(await access.perform({ ...request, token: 'admin token' }, () => 'done')).toBe('done');
+    expect(await access.perform({ ...request, token: 'admin token, guessable' }, () => 'done')).toBe('done');
     expect(logger.lines).toEqual([
       'info: audit: adminer at 10.0.0.1: POST /snapshot: ok',
       'error: the audit listener failed',
@@ -187,7 +194,7 @@ describe('the audit log', () => {
     const rejecting = () => Promise.reject(new Error('the disk is full'));
     const error = vi.fn(rejecting);
     const { access } = setUp({ logger: { info: rejecting, error }, onAudit: rejecting });
-    expect(await access.perform({ ...request, token: 'admin token' }, () => 'done')).toBe('done');
+    expect(await access.perform({ ...request, token: 'admin token, guessable' }, () => 'done')).toBe('done');
     await expect.poll(() => error).toHaveBeenCalledWith(expect.anything(), 'the audit listener failed');
   });
 });
