@@ -1,9 +1,14 @@
+import { isOverruled } from '../cookies.js';
+import { isOfLeader } from '../forward.js';
 import { isForbiddenMethod, withForbiddenMethod } from '../methods.js';
 import type { Middleware } from '../middleware.js';
+import { setSender } from '../sender.js';
 
 interface HonoContext {
   readonly req: { readonly raw: Request };
+  readonly env?: unknown;
   res: Response;
+  header?(name: string, value?: string, options?: { append?: boolean }): void;
 }
 
 /** For Hono, on every runtime: `app.use(toHono(…))`. */
@@ -12,7 +17,9 @@ export function toHono(
 ): (context: HonoContext, next: () => Promise<void>) => Promise<Response | undefined> {
   return async (context, next) => {
     const changes: ((headers: Headers) => void)[] = [];
-    const result = await middleware(readable(context.req.raw), { onResponse: (change) => changes.push(change) });
+    const request = readable(context.req.raw);
+    setSender(request, addressOf(context));
+    const result = await middleware(request, { onResponse: (change) => changes.push(change) });
     if (result === undefined) await next();
     const response = result ?? context.res;
     // The headers of a fetched response are immutable.
@@ -22,7 +29,24 @@ export function toHono(
     // Unless it is cleared first, Hono lets the previous response's headers replace these, including the leader's cookies.
     Reflect.set(context, 'res', undefined);
     context.res = changed;
+    if (result !== undefined && isOfLeader(result)) keepCookies(context, result.headers.getSetCookie());
     return result === undefined ? undefined : changed;
+  };
+}
+
+/** The other end of the connection, as the servers of Node, Deno and Bun give it to Hono. */
+function addressOf({ env, req }: HonoContext): string | undefined {
+  const server = Object(Object(env).server ?? env);
+  return server.incoming?.socket?.remoteAddress ?? server.remoteAddr?.hostname ?? server.requestIP?.(req.raw)?.address;
+}
+
+/** Keeps the leader's cookies against earlier middleware that sets its own after `next()`. */
+function keepCookies(context: HonoContext, ofLeader: readonly string[]): void {
+  const header = context.header?.bind(context);
+  if (header === undefined || ofLeader.length === 0) return;
+  context.header = (name, value, options) => {
+    if (name.toLowerCase() !== 'set-cookie') header(name, value, options);
+    else if (value !== undefined && !isOverruled(value, ofLeader)) header(name, value, { append: true });
   };
 }
 

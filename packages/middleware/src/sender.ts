@@ -1,0 +1,9 @@
+const senders = new WeakMap<Request, string>();
+
+/** Notes the address at the other end of the request's connection. */
+export function setSender(request: Request, address: string | undefined): void {
+  if (address !== undefined) senders.set(request, address);
+}
+
+/** Without a known address, the word `unknown` still keeps the client's own `X-Forwarded-For` from being the last entry. */
+export const senderOf = (request: Request): string => senders.get(request) ?? 'unknown';
