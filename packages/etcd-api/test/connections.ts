@@ -27,7 +27,7 @@ export function rawConnection(to: string) {
 }
 
 export const rawPost = (path: string, body: string) =>
-  `POST /v3/${path} HTTP/1.1\r\nHost: etcd\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
+  `POST /v3/${path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
 
 /** A call whose requests stay open after the first. */
 export function grpc(session, path: string, message: number[] = []) {

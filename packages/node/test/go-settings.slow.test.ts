@@ -81,7 +81,7 @@ it("Forge's settings for Consul discovery form a cluster", async ({ skip }) => {
   onTestFinished(() => consul.stop());
   await expectOneCluster((id) => ({
     id,
-    discovery: { type: 'consul', endpoints: [consul.url] },
+    discovery: { type: 'consul', endpoints: [consul.url], service_name: 'forge-consensus' },
     bootstrapExpect: 3,
     config: { bind_addr: '127.0.0.1', bind_port: 0 },
   }));

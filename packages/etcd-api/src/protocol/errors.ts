@@ -82,6 +82,8 @@ export function grpcErrorOf(error: unknown): GrpcError {
   switch (error.code) {
     case 'RAFT_COMMAND_TOO_LARGE':
       return etcdError('requestTooLarge');
+    case 'RAFT_INVALID_COMMAND':
+      return new GrpcError(Status.invalidArgument, error.message);
     case 'RAFT_OVERLOADED':
       return tooManyRequests;
     case 'RAFT_UNAUTHENTICATED':

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { AccessChange, AccessView, Permission } from '@raft/kv/access';
 import { etcdKeysOf, permissionRange } from '@raft/kv/etcd';
+import { isTooShortFrom, minSecretLength } from '@raft/security/internal';
 import type { Caller } from '../auth/caller.js';
 import { Passwords } from '../auth/passwords.js';
 import { tokenOf } from '../auth/tokens.js';
@@ -29,6 +30,15 @@ function permissionMessage(permission: Permission): object {
   const { key, end } = etcdKeysOf(permission);
   const [start, range_end] = [key, end].map((text) => Buffer.from(text, 'latin1'));
   return { permType: accesses.indexOf(permission.access), key: start, range_end };
+}
+
+function checkStrength(password: string, { client }: CallInfo): void {
+  if (!isTooShortFrom(client.address, password)) return;
+  const next = 'set a longer one, from the machine of a member if you cannot log in';
+  throw new GrpcError(
+    Status.invalidArgument,
+    `beyond loopback, a password needs ${minSecretLength} characters or more: ${next}`,
+  );
 }
 
 /** `name`, unless it is empty. */
@@ -73,12 +83,14 @@ export function authMethods(context: Context): Methods {
 
   const hashOf = (request: { readonly password: string; readonly hashedPassword: string }, call: CallInfo) => {
     if (request.hashedPassword !== '') throw unimplemented('A password that is already hashed');
+    checkStrength(request.password, call);
     return passwords.hash(request.password, call.client);
   };
 
   const authenticate = async ({ name, password }: Requests['AuthUserAddRequest'], call: CallInfo): Promise<object> => {
     const [{ enabled, users }, header] = await current(backend);
     if (!enabled) throw etcdError('authNotEnabled');
+    checkStrength(password, call);
     const known = users.get(name);
     if (known?.passwordHash === null) {
       throw new GrpcError(Status.unknown, 'auth: authentication failed, password was given for no password user');

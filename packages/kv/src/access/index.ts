@@ -6,6 +6,7 @@
 
 export { accessViewOf, changeAccess, readAccess } from '../client/users.js';
 export { bytePrefixRange } from './ranges.js';
+export { separatorProblem } from './separators.js';
 export { newUserToken } from './tokens.js';
 export type {
   AccessChange,

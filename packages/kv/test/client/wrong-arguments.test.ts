@@ -53,7 +53,7 @@ const leading = {
 
 describe('a wrong argument is rejected before anything is sent', () => {
   const withOptions = Object.getOwnPropertyNames(KvClient.prototype).filter(
-    (name) => !/^(constructor|namespace)$/.test(name),
+    (name) => !/^(constructor|namespace|storedNamespace)$/.test(name),
   );
 
   it('by namespace, which has no options', () => expectRejected((kv) => kv.namespace('a/', { signal }), 'namespace'));
