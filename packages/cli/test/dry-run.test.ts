@@ -117,6 +117,7 @@ beforeAll(async () => {
       advertise_addr: '127.0.0.1',
       storage: { path: join(cluster.folder, name) },
       security,
+      admin_api: { enabled: false },
     };
     writeFileSync(join(cluster.folder, `${name}.json`), JSON.stringify({ consensus }));
   }

@@ -185,7 +185,6 @@ it('the procedures of the runbook work as they are printed', async () => {
   configure(three, (id) => ({ ...tls(id), ...encrypted, previous_encryption_keys: ['none'] }));
   for (const id of three) {
     await run('raft storage rekey -c n1.yaml', id);
-    await run('raft storage compact -c n1.yaml', id);
   }
   configure(three, (id) => ({ ...tls(id), ...encrypted }));
   start(...three);

@@ -1,6 +1,7 @@
 import { isIPv6 } from 'node:net';
 import { isPromise } from 'node:util/types';
 import { type Codec, jsonCodec, type RaftError } from '@raft/core';
+import { isPlainOnNetwork } from '@raft/core/extensions';
 import { invalidArgument } from '@raft/core/internal';
 
 /** PEM text, not paths. */
@@ -17,7 +18,7 @@ export interface ClientTls {
 export interface ConnectOptions<C = unknown> {
   /**
    * Admin APIs of any members: URLs, or `host:port`, which is HTTPS if `tls` is set. A string may list several, with
-   * commas.
+   * commas. A `token` is sent beyond loopback only over TLS, or if such an endpoint is written with `http://`.
    */
   readonly endpoints: string | readonly string[];
   /** Credentials, or a source of them that is read for each connection, such as `tlsFiles` of `@raft/security`. */
@@ -65,6 +66,8 @@ export interface Settings extends Readonly<typeof defaults>, Pick<ConnectOptions
   readonly codec: Codec<unknown> | undefined;
   readonly clusterId: string | undefined;
   readonly followRestores: boolean;
+  /** Whether the client may dial the plain HTTP URLs that members on other machines advertise. */
+  readonly allowsPlainText: boolean;
   /** The one endpoint is a member on this machine, which the client uses whoever the leader is. */
   readonly isLocal: boolean;
 }
@@ -84,6 +87,13 @@ export function settingsOf(options: ConnectOptions): Settings {
     throw invalidConfig('tls is set, but no endpoint uses it: write them with https://, or as host:port');
   }
   if (typeof token !== 'function') authorizationOf(token);
+  const exposed = list.find((one) => !String(one).includes('://') && isPlainOnNetwork(urlOf(one)));
+  if (token !== undefined && exposed !== undefined) {
+    const url = urlOf(exposed);
+    throw invalidConfig(
+      `the token would be sent to ${new URL(url).host} in plain text: set tls, or write the endpoint as ${url} if you trust the network`,
+    );
+  }
   if (typeof followRestores !== 'boolean') {
     throw invalidConfig(`followRestores must be true or false, not ${JSON.stringify(followRestores)}`);
   }
@@ -103,6 +113,7 @@ export function settingsOf(options: ConnectOptions): Settings {
     token,
     clusterId,
     followRestores,
+    allowsPlainText: token === undefined || endpoints.some(isPlainOnNetwork),
     isLocal: false,
     codec: codec?.encode === jsonCodec().encode ? undefined : (codec?.remote ?? codec),
   };

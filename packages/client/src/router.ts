@@ -1,5 +1,5 @@
 import { RaftError, type RaftErrorCode, type Timer } from '@raft/core';
-import { viaProxy } from '@raft/core/extensions';
+import { isPlainOnNetwork, viaProxy } from '@raft/core/extensions';
 import { type NodeStatus, setTimer, stopwatch } from '@raft/wire/client';
 import { AttemptBudget } from './attempt-budget.js';
 import { ClusterIdentity } from './cluster-identity.js';
@@ -272,7 +272,9 @@ export class Router implements LinkListener {
     const known = this.#urls;
     // Ignore plain HTTP URLs that are advertised over TLS, so that the token and data are never sent unencrypted.
     const scheme = link.url.startsWith('https:') ? 'https:' : 'http';
-    const urls = status.urls.flatMap((url) => normalUrl(url) ?? []).filter((url) => url.startsWith(scheme));
+    const urls = status.urls
+      .flatMap((url) => normalUrl(url) ?? [])
+      .filter((url) => url.startsWith(scheme) && (this.#settings.allowsPlainText || !isPlainOnNetwork(url)));
     // A node knows the URLs only of members that it has reached, so older ones are kept for a while.
     this.#advertised = [...new Set([...urls, ...this.#advertised])].slice(0, Math.max(urls.length, status.members));
     this.#hasOwnUrls = new Set(urls).size >= status.members;

@@ -103,7 +103,7 @@ it('explains an older node, a wrong path and a server without WebSockets', async
   const { node, proxy } = cluster.leader;
   await cluster.connect({ endpoints: proxy.address });
   await expect(connect({ endpoints: `${proxy.address}/consensus` })).rejects.toThrow('clients connect to /ops/client');
-  const api = adminApi(node);
+  const api = adminApi(node, { allowUnauthenticated: true });
   // Like the first release, it treats the handshake as an ordinary request.
   const server = createServer(async ({ url }, response) => {
     const answer =

@@ -1,5 +1,5 @@
 import { invalidArgument } from '@raft/core/internal';
-import { type AccessChange, bytePrefixRange, byteRangeText, type Permission } from '@raft/kv/access';
+import { type AccessChange, bytePrefixRange, byteRangeText, type Permission, separatorProblem } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { Shell } from '../shell.js';
 import { type AccessUse, collect, withAccess } from './access.js';
@@ -28,6 +28,8 @@ function permissionsOf({ read = [], write = [], readAll, writeAll }: Prefixes): 
   if (glob !== undefined) {
     throw invalidArgument(`a prefix is no pattern: write '${glob.replace(/\*+$/, '')}' without the *`);
   }
+  const loose = [...read, ...write].map(separatorProblem).find((problem) => problem !== undefined);
+  if (loose !== undefined) throw invalidArgument(loose);
   const having = (access: Permission['access'], prefixes: readonly string[], isAll = false): Permission[] =>
     [...prefixes, ...(isAll ? [''] : [])].map((prefix) => ({ ...rangeOf(prefix), access }));
   return [...having('read', read, readAll), ...having('readwrite', write, writeAll)];
@@ -59,11 +61,6 @@ async function permit(use: AccessUse, role: string, prefixes: Prefixes, isNew: b
   const what = isNew ? `add the role '${role}', which may ${allowed}` : `let the role '${role}' ${allowed}`;
   if (!(await use.change(what, isNew ? [{ op: 'addRole', role }, ...changes] : changes))) return;
   use.invocation.print.one('role', { name: role, permissions }, `the role '${role}' may ${allowed}`);
-  for (const prefix of [...(prefixes.read ?? []), ...(prefixes.write ?? [])]) {
-    if (/[\p{L}\p{N}]$/u.test(prefix)) {
-      use.invocation.io.noteLine(`'${prefix}' ends without a separator, so it also covers keys such as '${prefix}2/x'`);
-    }
-  }
 }
 
 async function revoke(use: AccessUse, role: string, prefix: string): Promise<void> {

@@ -73,7 +73,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
       }),
     );
   configured(storage.command('rekey'))
-    .description('re-encrypt all records with the current key, so that previous keys are no longer needed')
+    .description('re-encrypt all records with the current key and compact, so that previous keys are no longer needed')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
@@ -81,9 +81,13 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
           if (store.rekey === undefined) throw needs('encryption: set security.enable_encryption');
           if (invocation.isDry('re-encrypt every record with the current key')) return ExitCode.healthy;
           await store.rekey();
-          const next =
-            store.compact === undefined ? 'until the store reuses it' : 'until you run `raft storage compact`';
-          const text = `every record is encrypted with the current key. Freed space may keep the old records ${next}`;
+          // Freed space keeps the old records, in plain text or under the old key.
+          await store.compact?.();
+          const left =
+            store.compact === undefined
+              ? '. Freed space may keep the old records until the store reuses it'
+              : ', and the storage is compacted';
+          const text = `every record is encrypted with the current key${left}`;
           invocation.print.one('storage', { rekeyed: true }, text);
           return ExitCode.healthy;
         });

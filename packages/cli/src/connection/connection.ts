@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
+import { isPlainOnNetwork } from '@raft/core/extensions';
 import { invalidArgument } from '@raft/core/internal';
 import type { Terminal } from '../output/terminal.js';
 import { directoryUrl, fetchIn } from './directory.js';
@@ -39,11 +40,15 @@ export class Connection {
     return new Connection(io, target, flags.timeout, repeatingReads(await fetchFor(target, io.env)));
   }
 
-  /** If all endpoints use TLS, the token is never sent over plain HTTP. */
+  /** Members advertise their own URLs. The token goes to a plain one only if the endpoints are no better protected. */
+  #maySendToken(url: string): boolean {
+    const { endpoint } = this.#target;
+    if (isPlainOnNetwork(url)) return endpoint.some(isPlainOnNetwork);
+    return url.startsWith('https:') || endpoint.some((one) => one.startsWith('http:'));
+  }
+
   client(url: string, cancel?: AbortSignal): AdminClient {
-    const { token: given, endpoint } = this.#target;
-    const isSecret = endpoint.every((one) => one.startsWith('https:'));
-    const token = isSecret && !url.startsWith('https:') ? undefined : given;
+    const token = this.#maySendToken(url) ? this.#target.token : undefined;
     const fetch: typeof globalThis.fetch = (input, { signal, ...init } = {}) =>
       this.#fetch(input, {
         ...init,
@@ -77,7 +82,14 @@ export class Connection {
     if (!adminUrl) return null;
     const status = await this.client(adminUrl)
       .status()
-      .catch(() => null);
+      .catch((error: unknown) => {
+        if (RaftError.from(error).code === 'RAFT_UNAUTHENTICATED' && !this.#maySendToken(adminUrl)) {
+          this.#io.noteLine(
+            `the token was not sent to ${id} in plain text: to allow that, add ${adminUrl} to --endpoint`,
+          );
+        }
+        return null;
+      });
     return status?.node.nodeId === id ? status : null;
   }
 

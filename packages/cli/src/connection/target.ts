@@ -1,3 +1,4 @@
+import { isPlainOnNetwork } from '@raft/core/extensions';
 import { invalidArgument } from '@raft/core/internal';
 import { endpoints } from '../arguments.js';
 import { type Context, contextNamed, readContexts } from '../contexts.js';
@@ -47,6 +48,13 @@ export function targetOf(flags: TargetFlags, env: Io['env']): Target {
   const endpoint = endpointUrls(written ?? [defaultEndpoint.replace('http://', '')], usesTls(credentials));
   if (usesTls(flags) && endpoint.every((url) => url.startsWith('http:'))) {
     throw invalidArgument('--cacert, --cert and --key need TLS: write the endpoint with https://, or as HOST:PORT');
+  }
+  const schemeless = (written ?? []).filter((text) => !text.includes('://'));
+  const exposed = endpointUrls(schemeless, usesTls(credentials)).find(isPlainOnNetwork);
+  if (credentials.token && exposed !== undefined) {
+    throw invalidArgument(
+      `the token would be sent to ${new URL(exposed).host} in plain text: pass --cacert, or write the endpoint as ${exposed} if you trust the network`,
+    );
   }
   return { ...credentials, endpoint, isDefault: written === undefined };
 }

@@ -98,7 +98,7 @@ export abstract class ProcessCluster {
   protected abstract configOf(member: MemberProcess): object;
 
   async #writeConfig(member: MemberProcess): Promise<void> {
-    await makeDirectoryDurably(member.files.folder);
+    await makeDirectoryDurably(member.files.folder, 0o700);
     await writeFile(member.files.config, `${JSON.stringify(this.configOf(member), null, 2)}\n`);
   }
 }
