@@ -5,6 +5,7 @@ import { type ConfigProblem, maxProblems } from './problems.js';
 import { describeFinding } from './rules/describe.js';
 import { unreadableFiles } from './rules/files.js';
 import { maskedSecrets } from './rules/masked.js';
+import { unnamedCluster } from './rules/registry.js';
 import { type ValidateOptions, validate } from './rules/validate.js';
 import type { Config, ResolvedConfig } from './schema/config.js';
 import { withPeerIds } from './sources/addresses.js';
@@ -75,6 +76,7 @@ export async function readConfig(
   );
   const { config, ...checked } = validate(given, findings.filter(isError), options);
   for (const found of maskedSecrets(config, given)) findings.push({ ...found, severity: masked });
+  if (!options.hasOwnDiscovery && !options.opensStoreOnly) findings.push(...unnamedCluster(config, given));
   if (options.checkFiles !== undefined) {
     for (const found of await unreadableFiles(config, given)) findings.push({ ...found, severity: options.checkFiles });
   }

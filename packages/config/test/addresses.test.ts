@@ -21,7 +21,7 @@ const ipv6 = 'a=[fd00::1]:7000,b=[fd00::2]:7000';
 it.each([
   [{ peers: ipv6 }, '::'],
   [{ peers: 'a=[::1]:7000,b=[::1]:7001' }, '::1'],
-  [{ advertise_addr: 'fd00::1', discovery: { type: 'consul' }, bootstrap_expect: 3 }, '::'],
+  [{ advertise_addr: 'fd00::1', discovery: { type: 'consul', service_name: 's' }, bootstrap_expect: 3 }, '::'],
   [{ peers: ipv6, bind_addr: '0.0.0.0' }, '0.0.0.0'],
   [{ peers: ipv6, advertise_addr: '10.0.0.1' }, '0.0.0.0'],
   [{ peers: 'a=[fd00::1]:7000,b=10.0.0.2:7000' }, '0.0.0.0'],

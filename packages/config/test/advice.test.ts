@@ -17,13 +17,6 @@ it.each<[string, Omit<Config, 'node_id'>]>([
     'security.previous_cluster_secrets should be removed',
     { security: { cluster_secret: 'new', previous_cluster_secrets: ['old'] } },
   ],
-  ['security.enable_tls is false, but should be true', { security: { cert_file: 'a.crt' } }],
-  ['security.enable_encryption is false, but should', { security: { encryption_key: 'ab'.repeat(32) } }],
-  ['admin_api.enable_auth is false, but should be true', { admin_api: { api_key: 'x' } }],
-  [
-    'backup.encryption_key should be set',
-    { backup: { directory: 'b' }, security: { enable_encryption: true, encryption_key: 'ab'.repeat(32) } },
-  ],
   ['peers should have a host name', { peers: [{ ...peer('a'), address: '0.0.0.0' }] }],
   ...['0.0.0.0', '::', '0:0:0:0:0:0:0:0'].map((host) => ['but should have a host name', { advertise_addr: host }]),
   ['app_url is http://0.0.0.0:3000, but should have a host', { app_url: 'http://0.0.0.0:3000' }],

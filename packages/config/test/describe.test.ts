@@ -4,7 +4,13 @@ import { expect, it } from 'vitest';
 
 const secrets: Config = {
   node_id: 'a',
-  security: { cluster_secret: 'hunter2 and more', previous_encryption_keys: ['ab'.repeat(32)] },
+  cluster_id: 'c',
+  security: {
+    cluster_secret: 'hunter2 and more',
+    enable_encryption: true,
+    encryption_key: 'ab'.repeat(32),
+    previous_encryption_keys: ['ab'.repeat(32)],
+  },
   discovery: { type: 'consul', token: 'hunter2', endpoints: ['http://me:hunter2@consul:8500'] },
   bind_addr: '10.0.0.1',
   admin_api: { enable_auth: true, api_key: 'hunter2', tokens: [{ token: 'hunter2 too', role: 'read' }] },

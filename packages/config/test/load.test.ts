@@ -26,9 +26,12 @@ describe('a configuration', () => {
   it("may be Forge's production settings", async () => {
     const CONSENSUS_ENCRYPTION_KEY = 'ab'.repeat(32);
     const certificates = { cert_file: 'a.crt', key_file: 'a.key', ca_file: 'ca.crt' };
-    const config = await load([{ node_id: 'a', security: certificates }, fixture('tuning.yaml')], {
-      CONSENSUS_ENCRYPTION_KEY,
-    });
+    const config = await load(
+      [{ node_id: 'a', security: certificates, admin_api: { enabled: false } }, fixture('tuning.yaml')],
+      {
+        CONSENSUS_ENCRYPTION_KEY,
+      },
+    );
     expect(config.storage).toMatchObject({ max_batch_size: 5_000, max_batch_delay: 5 });
     expect(config.security.encryption_key?.reveal()).toBe(CONSENSUS_ENCRYPTION_KEY);
   });
@@ -54,13 +57,20 @@ describe('a configuration', () => {
   it.each(['static', 'dns', 'consul', 'etcd', 'kubernetes'] as const)(
     'may name a namespace where discovery.type is %s',
     async (type) => {
-      const { discovery } = await load({ node_id: 'a', bind_addr: 'host', discovery: { type, namespace: 'apps' } });
+      const { discovery } = await load({
+        node_id: 'a',
+        bind_addr: 'host',
+        discovery: { type, service_name: 's', namespace: 'apps' },
+      });
       expect(discovery.namespace).toBe('apps');
     },
   );
 
   it('keeps secrets in a type that does not show them', async () => {
-    const config = await load({ node_id: 'a', admin_api: { tokens: [{ token: 'hunter2', role: 'read' }] } });
+    const config = await load({
+      node_id: 'a',
+      admin_api: { enable_auth: true, tokens: [{ token: 'hunter2', role: 'read' }] },
+    });
     expect(config.admin_api.tokens[0]?.token).toBeInstanceOf(Secret);
     expect(JSON.stringify(config)).not.toContain('hunter2');
   });

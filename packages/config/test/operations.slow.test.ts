@@ -65,22 +65,14 @@ it('a scheduled backup replaces only its own old files, also when the log cannot
   expect(readdirSync(directory)).toEqual([expect.stringMatching(/^c@a@\d+\.backup$/), 'other.backup']);
 });
 
-it('scheduled backups are encrypted once there is a key; without one, the health of an encrypted node says so', async () => {
+it('the scheduled backups of an encrypted node are encrypted', async () => {
   const security = { enable_encryption: true, encryption_key: 'cd'.repeat(32) };
   const directory = newDirectory();
-  const nodes = [
-    await backingUp(directory, { encryption_key: key }, security),
-    await backingUp(newDirectory(), {}, security),
-  ];
+  await backingUp(directory, { encryption_key: key }, security);
   await expect.poll(() => readdirSync(directory), { timeout: 10_000 }).toEqual([expect.stringMatching(/backup$/)]);
   const sealed = readFileSync(join(directory, readdirSync(directory)[0]));
   expect(sealed.includes('the state')).toBe(false);
   expect(await RaftNode.verifyBackup(decryptBackup(Readable.from([sealed]), [key]))).toMatchObject({ nodeId: 'a' });
-  const checks = await Promise.all(
-    nodes.map(async (node) => (await node.health()).checks.find(({ name }) => name === 'backup')),
-  );
-  expect(checks[0]?.level).not.toBe('degraded');
-  expect(checks[1]).toMatchObject({ level: 'degraded', nextStep: expect.stringContaining('backup.encryption_key') });
 });
 
 it.each([

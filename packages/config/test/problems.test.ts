@@ -165,9 +165,13 @@ describe('the keys of a configuration', () => {
       'when there are peers',
     ],
     ['bootstrap_expect', { bootstrap_expect: 3 }, 'when discovery.type (static) is static'],
-    ['advertise_addr', { discovery: { type: 'consul' } }, 'not an address that other nodes can dial'],
+    ['advertise_addr', { cluster_id: 'c', discovery: { type: 'consul' } }, 'not an address that other nodes can dial'],
     ['discovery.token', { discovery: { type: 'dns', token: 'x' } }, 'unless discovery.type (dns) is consul'],
-    ['discovery.password', { discovery: { type: 'etcd', username: 'x' }, bind_addr: 'a' }, 'together with'],
+    [
+      'discovery.password',
+      { cluster_id: 'c', discovery: { type: 'etcd', username: 'x' }, bind_addr: 'a' },
+      'together with',
+    ],
     ['raft.election_timeout_min', { raft: { heartbeat_interval: 501 } }, 'twice raft.heartbeat_interval (501ms)'],
     ['raft.election_timeout_max', { raft: { election_timeout_max: '1s' } }, 'more than raft.election_timeout_min (1s)'],
     ['raft.max_append_bytes', { raft: { max_append_bytes: '4MiB' } }, 'less than transport.max_message_size (4MiB)'],
@@ -184,12 +188,16 @@ describe('the keys of a configuration', () => {
       'at least raft.leader_lease_timeout (1s) × (1 + raft.max_clock_drift (1%)) when that lease is set',
     ],
     ['resilience.max_retry_delay', { resilience: { max_retry_delay: 50 } }, 'at least resilience.retry_delay (100ms)'],
-    ['security.encryption_key', { security: { enable_encryption: true } }, 'be set when'],
+    [
+      'security.encryption_key',
+      { security: { enable_encryption: true }, admin_api: { enabled: false } },
+      'be set when',
+    ],
     ['storage.postgres.dsn', { storage: { type: 'postgres' } }, 'be set when'],
     ['admin_api.api_key', { admin_api: { enable_auth: true } }, 'be set, or'],
     ['admin_api.allow_unauthenticated', { admin_api: { bind_addr: '0.0.0.0' } }, 'be true to listen on'],
     ['admin_api.tls.key_file', { admin_api: { tls: { cert_file: 'a' } } }, 'together with'],
-    ['admin_api.tls.ca_file', { admin_api: { tls: { ca_file: 'a' } } }, 'unless there is'],
+    ['admin_api.tls.ca_file', { admin_api: { enable_auth: true, tls: { ca_file: 'a' } } }, 'unless there is'],
   ])('%s must fit the others: %j', async (path, config, rule) => {
     const problems = await problemsOf({ node_id: 'a', ...config });
     expect(problems).toEqual([expect.objectContaining({ path, rule: expect.stringContaining(rule) })]);

@@ -46,7 +46,7 @@ it('the example in docs/reference/configuration.md is accepted', async () => {
   const { loadConfig } = await import('@raft/config');
   const file = join(temporaryDirectory(), 'node-1.yaml');
   writeFileSync(file, /```yaml\n([\s\S]*?)```/.exec(reference)![1]!);
-  const { config, warnings } = await loadConfig(file, { env: { ADMIN_KEY: 'x' } });
+  const { config, warnings } = await loadConfig(file, { env: { ADMIN_KEY: 'x'.repeat(16) } });
   expect(config).toMatchObject({
     node_id: 'node-1',
     security: { enable_mtls: true },

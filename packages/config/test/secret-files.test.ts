@@ -27,7 +27,12 @@ describe('a secret', () => {
         ? ({ type: 'etcd', username: 'me' } as const)
         : ({ type: 'consul' } as const);
       const env = { [variableOf(`${path}_file`.split('.'))]: fileWith(`\ufeff ${text}\r\n`) };
-      const config = await load({ node_id: 'a', bind_addr: 'host', discovery }, env);
+      const security = { enable_encryption: true, encryption_key: 'cd'.repeat(32) };
+      const admin_api = { enable_auth: true, api_key: 'overridden' };
+      const config = await load(
+        { node_id: 'a', cluster_id: 'c', bind_addr: 'host', discovery, security, admin_api },
+        env,
+      );
       expect((valueAt(config, path.split('.')) as Secret).reveal()).toBe(text);
     },
   );
@@ -35,8 +40,8 @@ describe('a secret', () => {
   it('in a list can come from a file too', async () => {
     const token_file = fileWith('hunter2\n');
     const text = `node_id: a
-admin_api: { tokens: [{ token_file: ${token_file}, role: read }] }
-security: { previous_encryption_keys_file: ${fileWith(`${key}\nnone\n`)} }`;
+admin_api: { enable_auth: true, tokens: [{ token_file: ${token_file}, role: read }] }
+security: { enable_encryption: true, encryption_key: ${key}, previous_encryption_keys_file: ${fileWith(`${key}\nnone\n`)} }`;
     const { config } = await loadConfig(fileWith(text), { env: {} });
     expect(config.admin_api.tokens[0]?.token.reveal()).toBe('hunter2');
     expect(config.security.previous_encryption_keys.map((one) => one.reveal())).toEqual([key, 'none']);
@@ -45,18 +50,18 @@ security: { previous_encryption_keys_file: ${fileWith(`${key}\nnone\n`)} }`;
   it('and its file replace each other in a later source, and conflict in one', async () => {
     const api_key_file = fileWith('from the file');
     const direct = await load(
-      { node_id: 'a', admin_api: { api_key_file: '/nowhere' } },
+      { node_id: 'a', admin_api: { enable_auth: true, api_key_file: '/nowhere' } },
       { RAFT_ADMIN_API__API_KEY: 'x' },
     );
     expect(direct.admin_api.api_key?.reveal()).toBe('x');
     const filed = await load(
-      { node_id: 'a', admin_api: { api_key: 'x' } },
+      { node_id: 'a', admin_api: { enable_auth: true, api_key: 'x' } },
       { RAFT_ADMIN_API__API_KEY_FILE: api_key_file },
     );
     expect(filed.admin_api.api_key?.reveal()).toBe('from the file');
-    expect(await problemsOf({ node_id: 'a', admin_api: { api_key: 'x', api_key_file } })).toMatchObject([
-      { path: 'admin_api.api_key_file', rule: 'be left out when api_key is set' },
-    ]);
+    expect(
+      await problemsOf({ node_id: 'a', admin_api: { enable_auth: true, api_key: 'x', api_key_file } }),
+    ).toMatchObject([{ path: 'admin_api.api_key_file', rule: 'be left out when api_key is set' }]);
   });
 
   it.each([
@@ -77,7 +82,7 @@ security: { previous_encryption_keys_file: ${fileWith(`${key}\nnone\n`)} }`;
       node_id: 'a',
       transport: { type: 'memory' },
       storage: { type: 'memory' },
-      admin_api: { enabled: false, api_key_file },
+      admin_api: { enabled: false, enable_auth: true, api_key_file },
     };
     const node = await createNode(config, { stateMachine: new Sum(), env: {} });
     onTestFinished(() => node.stop());
@@ -344,7 +349,8 @@ describe('a running node', () => {
     'warns once for each reload that a new %s needs a restart',
     async (name) => {
       const file = fileWith(key);
-      const { node, lines, polls } = await running({ security: { [`${name}_file`]: file } });
+      const encrypted = { enable_encryption: true, encryption_key_file: fileWith('ef'.repeat(32)) };
+      const { node, lines, polls } = await running({ security: { ...encrypted, [`${name}_file`]: file } });
       await eventually(() => expect(lines.map(({ message }) => message)).toContain('the configuration was reloaded'));
       const warned = () =>
         lines.filter(({ message }) => message.includes('after a restart')).map(({ fields }) => fields.restart);
@@ -367,8 +373,8 @@ describe('a running node', () => {
       bind_addr: 'host',
       transport: { type: 'memory' },
       storage: { type: 'memory' },
-      admin_api: { enabled: false, api_key_file: fileWith('first') },
-      discovery: { type: 'consul', endpoints: ['https://127.0.0.1:1'], ca_file },
+      admin_api: { enabled: false, enable_auth: true, api_key_file: fileWith('first') },
+      discovery: { type: 'consul', service_name: 's', endpoints: ['https://127.0.0.1:1'], ca_file },
     } as const;
     const node = await createNode(config, { stateMachine: new Sum(), env: {}, logger: recordingLogger(lines) });
     onTestFinished(() => node.stop());

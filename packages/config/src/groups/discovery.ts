@@ -16,7 +16,7 @@ export const discovery = group('How nodes find each other. It never decides who 
     otherwise: "`default`, in Kubernetes the pod's own",
   }),
   service_name: key(
-    'The name under which the nodes register, one for each cluster. For `dns` the name that is looked up.',
+    'The name under which the nodes register, one for each cluster. `consul` and `etcd` require it, or a `cluster_id`. For `dns` the name that is looked up.',
     text(),
     'raft',
   ),

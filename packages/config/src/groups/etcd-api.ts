@@ -30,7 +30,11 @@ export const etcdApi = group("etcd's v3 protocol, for a node whose state machine
     'The role of a client certificate that names none. Without this key, a certificate without a role is denied.',
     choice(['read', 'write', 'admin']),
   ),
-  allow_unauthenticated: key('Required to listen on a non-loopback address without `tls.ca_file`.', flag(), false),
+  allow_unauthenticated: key(
+    'Required to listen without `tls.ca_file` on a non-loopback address, under a host name, or beside encryption at rest.',
+    flag(),
+    false,
+  ),
   max_request_size: key(
     'The largest write. If `raft.max_command_bytes` differs from its default, that key also limits the size of a write.',
     size({ min: 1, max: 256 * 1024 * 1024 }),

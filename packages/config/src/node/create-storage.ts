@@ -30,7 +30,7 @@ export async function createStorage(
   source: ConfigSource | readonly ConfigSource[],
   { logger = silentLogger, existing = false, ...reading }: CreateStorageOptions = {},
 ): Promise<ConfiguredStorage> {
-  const config = withDerived((await readConfig(source, reading)).config);
+  const config = withDerived((await readConfig(source, { ...reading, opensStoreOnly: true })).config);
   if (existing) await requireData(config);
   const storage = await encrypted(await storageOf(config, logger), config, logger);
   const kind = storageKind(config.storage);

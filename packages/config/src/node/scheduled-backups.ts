@@ -15,12 +15,6 @@ const retryMs = 60_000;
 /** How often the directory is listed while it holds another cluster's backups, to notice that they were moved. */
 const relistMs = 5_000;
 
-const unencrypted = {
-  level: 'degraded',
-  message: 'the storage is encrypted, but the scheduled backups are not',
-  nextStep: 'set backup.encryption_key and restart the node',
-} as const;
-
 function otherClusterFinding(files: readonly string[]): HealthFinding {
   return {
     level: 'degraded',
@@ -99,7 +93,7 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
   const writeIfDue = async (node: AnyConfiguredNode): Promise<void> => {
     // A member that is still joining does not know the UUID of its cluster yet.
     await node.catchUp({ signal: stopped.signal });
-    await makeDirectoryDurably(directory);
+    await makeDirectoryDurably(directory, 0o700);
     const times = await listOwn(node);
     const now = Date.now();
     const nextAt = (times.find((time) => time <= now) ?? 0) + interval;
@@ -122,10 +116,8 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
 
   const start = async (node: AnyConfiguredNode): Promise<void> => {
     const nextStep = 'check that backup.directory is writable and has room, and that the cluster has a leader';
-    const isExposed = config.security.enable_encryption && config.backup.encryption_key === undefined;
-    const usual = isExposed ? unencrypted : null;
     node.addHealthCheck('backup', () =>
-      failure === null ? (otherCluster ?? usual) : { level: 'degraded', message: forOperators(failure), nextStep },
+      failure === null ? otherCluster : { level: 'degraded', message: forOperators(failure), nextStep },
     );
     timer = setInterval(() => {
       if (node.state !== 'running' || node.leader === null || Date.now() < dueAt) return;

@@ -59,11 +59,6 @@ export const advice: readonly Rule[] = [
     holds: ({ security }) => security.previous_cluster_secrets.length === 0,
   },
   {
-    key: 'security.enable_tls',
-    must: 'be true when there is a `security.cert_file`: it is not used',
-    holds: ({ security }) => security.enable_tls || security.enable_mtls || security.cert_file === undefined,
-  },
-  {
     key: 'security.peer_names',
     must: 'be left out without `security.enable_mtls` or `security.enable_tls`: it is not used',
     holds: ({ security }) => security.enable_tls || security.enable_mtls || security.peer_names === undefined,
@@ -80,26 +75,9 @@ export const advice: readonly Rule[] = [
       holds: ({ [api]: { tls } }) => tls.cert_file !== undefined || tls.cipher_suites === undefined,
     },
   ]),
-  {
-    key: 'security.enable_encryption',
-    must: 'be true when there is a `security.encryption_key`: it is not used',
-    holds: ({ security }) => security.enable_encryption || security.encryption_key === undefined,
-  },
-  {
-    key: 'backup.encryption_key',
-    must: 'be set with `backup.directory` and `security.enable_encryption`: the scheduled backups are not encrypted',
-    holds: ({ backup, security }) =>
-      backup.directory === undefined || !security.enable_encryption || backup.encryption_key !== undefined,
-  },
   ...Object.entries(dialled).map(([key, hostsIn]) => ({
     key,
     must: 'have a host name or IP address at which other machines reach the node: a wildcard such as 0.0.0.0 is only for listening',
     holds: (config: ResolvedConfig) => !hostsIn(config).some((host) => host !== undefined && isUndialable(host)),
   })),
-  {
-    key: 'admin_api.enable_auth',
-    must: 'be true when there is an `admin_api.api_key` or `admin_api.tokens`: no token is required',
-    holds: ({ admin_api }) =>
-      admin_api.enable_auth || (admin_api.api_key === undefined && admin_api.tokens.length === 0),
-  },
 ];

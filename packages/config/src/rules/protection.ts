@@ -1,9 +1,7 @@
-import type { ResolvedConfig } from '../schema/config.js';
 import { isLoopback } from '../values/address.js';
 import { isMasked } from '../values/secret.js';
-import type { Rule } from './rule.js';
-
-const usesTls = ({ security }: ResolvedConfig): boolean => security.enable_tls || security.enable_mtls;
+import { credentialRules } from './credentials.js';
+import { type Rule, usesTls } from './rule.js';
 
 /** Rules for encryption keys, certificates and authentication. */
 export const protectionRules: readonly Rule[] = [
@@ -83,6 +81,28 @@ export const protectionRules: readonly Rule[] = [
     must: 'be left out unless there is an `etcd_api.tls.ca_file`',
     holds: ({ etcd_api: { default_role, tls } }) => default_role === undefined || tls.ca_file !== undefined,
   },
+  {
+    key: 'admin_api.enable_auth',
+    concernsRunningNode: true,
+    must: 'be true with `security.enable_encryption`, or every user of the machine can download the data. Otherwise set `admin_api.enabled` to false, or `admin_api.allow_unauthenticated` to true',
+    holds: ({ security, admin_api: { enabled, enable_auth, allow_unauthenticated } }) =>
+      !security.enable_encryption || !enabled || enable_auth || allow_unauthenticated,
+  },
+  {
+    key: 'etcd_api.tls.ca_file',
+    concernsRunningNode: true,
+    must: 'be set with `etcd_api.enabled` and `security.enable_encryption`, or every user of the machine can read the data. Otherwise set `etcd_api.allow_unauthenticated` to true',
+    holds: ({ security, etcd_api: { enabled, tls, allow_unauthenticated } }) =>
+      !security.enable_encryption || !enabled || tls.ca_file !== undefined || allow_unauthenticated,
+  },
+  {
+    key: 'backup.encryption_key',
+    concernsRunningNode: true,
+    must: 'be set with `backup.directory` and `security.enable_encryption`, or the scheduled backups are plain text. Make a key with: openssl rand -base64 32',
+    holds: ({ backup, security }) =>
+      backup.directory === undefined || !security.enable_encryption || backup.encryption_key !== undefined,
+  },
+  ...credentialRules,
   ...tlsRules('admin_api'),
   ...tlsRules('etcd_api'),
 ];

@@ -27,6 +27,8 @@ export interface ValidateOptions {
   readonly hasOwnDiscovery?: boolean;
   /** Reject a members' port that would be open to anyone, as `createNode` does. Default false. */
   readonly checkPeerPort?: boolean;
+  /** @internal No node runs with it, so it serves nothing and dials nothing. */
+  readonly opensStoreOnly?: boolean;
 }
 
 export interface Validation {
@@ -38,7 +40,7 @@ export interface Validation {
 
 /** Finds all problems at once, except those that only follow from the `earlier` ones. */
 export function validate(given: Layer, earlier: readonly Finding[], options: ValidateOptions = {}): Validation {
-  const { hasOwnDiscovery = false, checkPeerPort = false } = options;
+  const { hasOwnDiscovery = false, checkPeerPort = false, opensStoreOnly = false } = options;
   const result = configSchema.safeParse(given.values, once);
   const earlierKeys = new Set(earlier.map(({ path }) => pathText(keyOf(path))));
   const all = faultsIn(result.error?.issues ?? []);
@@ -55,7 +57,9 @@ export function validate(given: Layer, earlier: readonly Finding[], options: Val
       ...faults.slice(0, maxProblems + 1).map((fault) => described(fault, given)),
       ...brokenIn(
         config,
-        [...rulesFor(hasOwnDiscovery), ...(checkPeerPort ? peerPortRules : [])].filter(isReliable),
+        [...rulesFor(hasOwnDiscovery), ...(checkPeerPort ? peerPortRules : [])].filter(
+          (rule) => isReliable(rule) && !(opensStoreOnly && rule.concernsRunningNode),
+        ),
         given,
       ),
     ],

@@ -12,7 +12,7 @@ export async function registryWith(
   discovery: DiscoveryKeys,
   resilience: Config['resilience'] = {},
 ): Promise<Discovery> {
-  const given: Config = { node_id: 'a', bind_addr: '10.0.0.1', discovery, resilience };
+  const given: Config = { node_id: 'a', cluster_id: 'c', bind_addr: '10.0.0.1', discovery, resilience };
   const { config } = await loadConfig(given, { env: {} });
   const registry = await discoveryOf(config, { logger: silentLogger }, []);
   onTestFinished(() => registry!.stop());
