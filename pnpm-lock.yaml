@@ -361,6 +361,9 @@ importers:
       '@raft/kv':
         specifier: workspace:*
         version: link:../../packages/kv
+      '@raft/middleware':
+        specifier: workspace:*
+        version: link:../../packages/middleware
       '@raft/node':
         specifier: workspace:*
         version: link:../../packages/node
@@ -392,6 +395,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../../packages/core
+      '@raft/middleware':
+        specifier: workspace:*
+        version: link:../../packages/middleware
       '@raft/observability':
         specifier: workspace:*
         version: link:../../packages/observability

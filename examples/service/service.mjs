@@ -1,8 +1,10 @@
 // One instance of a web service that needs no Redis: node service.mjs ID PEERS PORT FOLDER
+
 import { randomBytes } from 'node:crypto';
 import { RaftRateLimitStore } from '@raft/adapters/express-rate-limit';
 import { RaftSessionStore } from '@raft/adapters/express-session';
 import { cron, queue } from '@raft/coordination';
+import { compose, rejectCrossSite, rejectForeignHosts, toExpress } from '@raft/middleware';
 import { joinCluster } from '@raft/node';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
@@ -40,6 +42,8 @@ const logIn = (user) =>
   });
 
 const app = express();
+// Keeps other sites' pages out. Behind a proxy, give rejectForeignHosts the names of your service.
+app.use(toExpress(compose(rejectForeignHosts(), rejectCrossSite())));
 const store = new RaftSessionStore(kv, { touchAfterMs: 60_000 });
 app.use(session({ store, secret, resave: false, saveUninitialized: false, cookie: { sameSite: 'lax' } }));
 

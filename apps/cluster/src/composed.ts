@@ -20,7 +20,9 @@ const transport = tcpTransport({ host, port: port + 100 });
 // Or sqliteStorage, lmdbStorage, postgresStorage.
 const storage = levelStorage({ path: `${DATA_DIR}/${nodeId}` });
 // Or dnsDiscovery, etcdDiscovery, k8sDiscovery.
-const discovery = CONSUL_URL ? consulDiscovery({ url: CONSUL_URL }) : folderDiscovery(`${DATA_DIR}/registry`);
+const discovery = CONSUL_URL
+  ? consulDiscovery({ url: CONSUL_URL, serviceName: 'composed' })
+  : folderDiscovery(`${DATA_DIR}/registry`);
 // Or a StateMachine of your own.
 const stateMachine = new KvStateMachine();
 

@@ -9,6 +9,9 @@
 
 import { type NodeProgram, runNodeProcess } from '@raft/cli';
 import { boundedLogger, RaftError } from '@raft/core';
+import { isLoopbackHost } from '@raft/core/extensions';
+import { rejectForeignHosts, toExpress } from '@raft/middleware';
+import { Router } from 'express';
 import { httpConfigOf, urlOf } from './config.js';
 import { createApp } from './http/app.js';
 import { authentication } from './http/authentication.js';
@@ -38,6 +41,12 @@ async function createProgram(): Promise<NodeProgram> {
   const config = httpConfigOf(node.sections);
   const log = logger.child({ node: node.nodeId });
   const { host, port } = config;
+  const { enable_auth, allow_unauthenticated } = node.config.admin_api;
+  if (!enable_auth && !allow_unauthenticated && !isLoopbackHost(host)) {
+    await node.stop();
+    const next = 'set admin_api.enable_auth, listen on 127.0.0.1, or set admin_api.allow_unauthenticated';
+    throw new Error(`anyone who reaches ${host}:${port} could read and change the data: ${next}`);
+  }
   const endWatches = new AbortController();
   const routers = [kvRoutes(kv, config), watchRoutes(kv, config, endWatches.signal), statusRoutes(service)];
   let http: HttpServer | undefined;
@@ -48,9 +57,7 @@ async function createProgram(): Promise<NodeProgram> {
     await service.start();
     const { admission } = node;
     if (admission !== undefined) routers.unshift(authentication(admission));
-    else if (!/^(localhost|::1|127\.[\d.]+)$/.test(host)) {
-      log.warn({}, `anyone who can reach ${host}:${port} can read and change the data: set admin_api.enable_auth`);
-    }
+    else if (!allow_unauthenticated) routers.unshift(Router().use(toExpress(rejectForeignHosts())));
     const url = urlOf(config, admission?.tls ? 'https' : 'http');
     http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId), admission?.tls);
     try {

@@ -8,7 +8,9 @@ import { requestSpan } from './tracing.js';
 export function createApp(node: RaftNode<Command, null, string, string | null>, store: Store, logger: Logger): Express {
   const app = express();
   app.use(requestSpan);
-  const rules = [raft.addLeaderHeader(node), raft.rejectCrossSite(), raft.readOnlyRouting(node, { mode: 'forward' })];
+  // The routes ask for no credentials, so web pages must be kept out.
+  app.use(raft.toExpress(raft.compose(raft.rejectForeignHosts(), raft.rejectCrossSite())));
+  const rules = [raft.addLeaderHeader(node), raft.readOnlyRouting(node, { mode: 'forward' })];
   app.use(raft.toExpress(raft.compose(...rules)));
 
   app

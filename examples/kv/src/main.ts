@@ -1,10 +1,12 @@
 /** One member: `node dist/main.js [FILE…]`. The files override node.yaml. SIGINT and SIGTERM stop it. */
+
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runNodeProcess } from '@raft/cli';
 import { createNode } from '@raft/config';
+import { isLoopbackHost } from '@raft/core/extensions';
 import { pino } from 'pino';
 import { createApp } from './app.js';
 import { Store } from './store.js';
@@ -20,6 +22,12 @@ await runNodeProcess(async () => {
   const sections = { http: { host: 'address', port: 'port' } } as const;
   const node = await createNode(files, { stateMachine: store, logger, sections });
   const { host = '127.0.0.1', port = 8090 } = node.sections.http ?? {};
+  if (!isLoopbackHost(String(host))) {
+    await node.stop();
+    throw new Error(
+      `anyone who reaches ${host} could change the data: add authentication to app.ts, and remove this check`,
+    );
+  }
   const server = createServer(createApp(node, store, logger));
   return {
     node,

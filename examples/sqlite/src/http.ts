@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { compose, rejectCrossSite, rejectForeignHosts, toExpress } from '@raft/middleware';
 import express, { type ErrorRequestHandler, type Express } from 'express';
 import { ZodError, z } from 'zod';
 import type { Node } from './member.js';
@@ -13,7 +14,8 @@ const headers = z.object({
 
 /** `POST /COMMAND` with a JSON body, and `GET /QUERY?FIELD=VALUE`. Any member serves both. */
 export function httpApi({ commands, queries }: Application, node: Node): Express {
-  const app = express().use(express.json());
+  // The routes ask for no credentials, so web pages must be kept out.
+  const app = express().use(toExpress(compose(rejectForeignHosts(), rejectCrossSite())), express.json());
   for (const [type, { input }] of Object.entries(commands)) {
     app.post(`/${type}`, async (request, response) => {
       // Requests with the same key are applied once, and get the same response.

@@ -28,6 +28,8 @@ export class DatabaseFile {
     if (sizeOf(this.path) === 0 && sizeOf(`${this.path}-wal`) > 0) {
       throw new Error('it is missing, but its -wal file is there. Put the database back, or move that file with it');
     }
+    // SQLite would let all users read a new database. It gives the WAL the mode of the file.
+    if (!fs.existsSync(this.path)) fs.writeFileSync(this.path, '', { mode: 0o600 });
     this.db = connect(this.path, { now: () => this.time ?? Date.now() });
     this.db.exec('PRAGMA locking_mode = EXCLUSIVE');
     if (this.db.sql("SELECT max(name = '_raft') AS isAdopted FROM sqlite_schema")[0]!.isAdopted === 0) {
@@ -61,7 +63,7 @@ export class DatabaseFile {
 
   async writeDraft(bytes: AsyncIterable<Uint8Array>): Promise<void> {
     // This sync leaves little to do for the later one, which blocks the event loop.
-    const draft = fs.createWriteStream(this.#draft, { flush: true });
+    const draft = fs.createWriteStream(this.#draft, { mode: 0o600, flush: true });
     // A pipeline can fail while its file is still being opened, which would create the draft after its removal.
     await pipeline(bytes, draft).finally(() => new Promise((closed) => draft.close(closed)));
   }
@@ -71,7 +73,7 @@ export class DatabaseFile {
     const buffer = Buffer.allocUnsafe(chunkBytes);
     for (let position = 0, bytes = 1; bytes > 0; position += bytes) {
       bytes = fs.readSync(this.#descriptor!, buffer, 0, buffer.length, position);
-      fs.appendFileSync(this.#draft, buffer.subarray(0, bytes));
+      fs.appendFileSync(this.#draft, buffer.subarray(0, bytes), { mode: 0o600 });
     }
     // Moving the WAL into the file instead would spoil a running snapshot.
     fs.copyFileSync(`${this.path}-wal`, `${this.#draft}-wal`);
