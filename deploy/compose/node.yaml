@@ -13,6 +13,9 @@ consensus:
     cluster_secret: ${CLUSTER_SECRET}
   admin_api:
     bind_addr: 0.0.0.0
-    advertise_url: http://${NODE_ID}:8080
+    advertise_url: https://${NODE_ID}:8080
+    tls:
+      cert_file: /run/raft/certs/admin.crt
+      key_file: /run/raft/certs/admin.key
     enable_auth: true
     api_key: ${RAFT_TOKEN}

@@ -53,14 +53,20 @@ persistence:
 # Required with tools that run `helm template`, which would generate new values each time.
 existingSecret: ""
 
-# Mutual TLS between the nodes, and HTTPS for the admin API. Choose it at the installation: it cannot be turned on pod by pod.
+# HTTPS for the admin API and its clients. false: tokens and data cross the network in plain text.
+# null: true, but the upgrade of a release that serves plain HTTP must choose, because its clients need the authority first.
+adminTls: null
+
+# The certificate. With neither `issuerRef` nor `existingSecret`, the chart makes an authority of its own.
 tls:
+  # Mutual TLS between the nodes, beside their secret. It implies `adminTls`, and cannot be turned on pod by pod.
   enabled: false
   # A cert-manager issuer that provides ca.crt, such as { name: my-ca, kind: ClusterIssuer }.
   issuerRef: {}
   # Instead of an issuer: a Secret with tls.crt, tls.key and ca.crt, for *.RELEASE-peers.NAMESPACE.svc.
+  # Tools that run `helm template` need one of the two, or they would make a new authority each time.
   existingSecret: ""
-  # Further names in the issuer's certificate, such as that of a load balancer.
+  # Further names in the certificate, such as that of a load balancer.
   dnsNames: []
 
 # `required`: never two pods on one machine. `preferred`: also runs on fewer machines than pods.

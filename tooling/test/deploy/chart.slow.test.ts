@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -61,6 +62,33 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     expect(objects['StatefulSet/orders'].spec.minReadySeconds * 1_000).toBeGreaterThan(
       config.autopilot.stabilization_time,
     );
+  });
+
+  it('serves the admin API with a certificate of its own authority, whose key no pod gets', async () => {
+    const objects = await render('serviceMonitor.enabled=true');
+    const { admin_api, security } = await loaded(configIn(objects), pod);
+    expect([admin_api.tls.cert_file, security.cluster_secret]).toEqual(['/run/raft/tls/tls.crt', expect.anything()]);
+    const { data } = objects['Secret/orders-tls'];
+    const [cert, ca] = ['tls.crt', 'ca.crt'].map((key) => new X509Certificate(Buffer.from(data[key], 'base64')));
+    expect(cert.verify(ca.publicKey)).toBe(true);
+    for (const host of [new URL(admin_api.advertise_url).hostname, 'orders', 'orders.prod.svc', 'localhost']) {
+      expect(cert.checkHost(host), host).toBeDefined();
+    }
+    const { volumes } = objects['StatefulSet/orders'].spec.template.spec;
+    expect(volumes.flatMap(({ secret }) => secret?.secretName ?? [])).toEqual(['orders', 'orders-tls']);
+    expect(Object.keys(data)).not.toContain('ca.key');
+    expect(containerIn(objects).readinessProbe.httpGet.scheme).toBe('HTTPS');
+    expect(objects['ServiceMonitor/orders'].spec.endpoints[0].scheme).toBe('https');
+  });
+
+  it('serves plain HTTP only when it is told to', async () => {
+    const objects = await render('adminTls=false');
+    expect((await loaded(configIn(objects), pod)).admin_api.tls.cert_file).toBe(undefined);
+    expect([objects['Secret/orders-tls'], containerIn(objects).readinessProbe.httpGet.scheme]).toEqual([
+      undefined,
+      'HTTP',
+    ]);
+    expect(containerIn(objects).env.find(({ name }) => name === 'RAFT_ENDPOINT').value).toMatch(/^http:/);
   });
 
   const sized = (request, limit) => ({ requests: { memory: request }, ...(limit && { limits: { memory: limit } }) });
@@ -229,18 +257,26 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     ['service.type=Public', 'service'],
     ['config.consensus.admin_api.bind_port=7000', 'the ports must differ'],
     ['image.repository=', 'set image.repository'],
-    ['tls.enabled=true', 'needs tls.issuerRef.name or tls.existingSecret'],
+    [{ tls: { enabled: true }, adminTls: false }, 'leave out adminTls'],
+    ['tls.issuerRef.kind=Issuer', 'tls.issuerRef needs a name'],
     ['replicaCount=5', 'replicaCount'],
   ])('rejects %s', async (value, message) => {
     await expect(render(value)).rejects.toThrow(message);
   });
 });
 
-it('the Compose file gives each of its peers a valid configuration', async () => {
-  const { services } = parse(readFileSync(`${deploy}/compose/compose.yaml`, 'utf8'), { merge: true });
+it('the Compose file gives each of its peers a valid configuration, with a secret and HTTPS', async () => {
+  const { certs, ...services } = parse(readFileSync(`${deploy}/compose/compose.yaml`, 'utf8'), {
+    merge: true,
+  }).services;
   const text = readFileSync(`${deploy}/compose/node.yaml`, 'utf8');
   for (const [name, { environment }] of Object.entries(services)) {
     const config = await loaded(text, environment);
     expect([config.node_id, config.peers.map(({ address }) => address)]).toEqual([name, Object.keys(services)]);
+    expect([config.security.cluster_secret, config.admin_api.advertise_url]).toEqual([
+      expect.anything(),
+      `https://${name}:8080`,
+    ]);
+    expect(certs.entrypoint.at(-1)).toContain(` ${name} `);
   }
 });

@@ -39,19 +39,26 @@ export function deployMembers(
       },
     });
   }
-  site.deployApplication(replica, { endpoints: site.members.map((host) => `${addressOf(host)}:8080`), token });
+  site.deployApplication(replica, { endpoints: site.members.map((host) => `http://${addressOf(host)}:8080`), token });
 }
 
 /** `raft start` with the configuration of deploy/compose. @param {Site} site */
 export async function deployCompose(site) {
   await site.addHosts(['node-1', 'node-2', 'node-3']);
   const text = readFileSync(join(site.plan.checkout, 'deploy/compose/node.yaml'), 'utf8');
+  const certs = join(site.network.folderOf(replica), 'certs');
+  await site.raft(replica, ['certs', 'init', '--dir', certs]).succeeds();
+  await site.raft(replica, ['certs', 'issue', 'admin', ...site.members, '--dir', certs]).succeeds();
   for (const host of site.members) {
     const folder = site.network.folderOf(host);
-    writeFileSync(join(folder, 'node.yaml'), text.replace('/var/lib/raft', folder));
+    writeFileSync(
+      join(folder, 'node.yaml'),
+      text.replace('/var/lib/raft', folder).replaceAll('/run/raft/certs', certs),
+    );
     site.deployServer(host, 'node.yaml', { NODE_ID: host, CLUSTER_SECRET: secret, RAFT_TOKEN: token });
   }
-  site.deployApplication(replica, { endpoints: site.members.map((host) => `${host}:8080`), token });
+  const tls = { ca: readFileSync(join(certs, 'ca.crt'), 'utf8') };
+  site.deployApplication(replica, { endpoints: site.members.map((host) => `${host}:8080`), token, tls });
 }
 
 /** `raft init` on the replica's host, and `raft start` with its files. Returns the variables of admin.env. @param {Site} site */

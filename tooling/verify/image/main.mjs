@@ -20,18 +20,27 @@ const [, ...serverArgs] = [...JSON.parse(dockerInstruction('ENTRYPOINT')), ...JS
 const user = Number.parseInt(dockerInstruction('USER'), 10);
 const servicesIn = (/** @type {string} */ file) =>
   parse(readFileSync(join(root, 'deploy/compose', file), 'utf8'), { merge: true }).services;
-const services = servicesIn('compose.yaml');
+const { certs: certsService, ...services } = servicesIn('compose.yaml');
 const token = 't'.repeat(32);
 
 createBridge();
 const places = Object.keys(services).map((name, i) => ({ name, ...attach(i + 2) }));
 const hosts = places.map(({ name, v4 }) => `${v4} ${name}\n`).join('');
+const certs = join(folder, 'certs');
+mkdirSync(certs);
+chownSync(certs, user, user);
 const nodes = places.map(({ name, namespace, v4 }) => {
   const data = join(folder, name, 'data');
   mkdirSync(data, { recursive: true });
   chownSync(data, user, user);
   const app = join(folder, 'app');
-  const mounts = { '/app': app, '/opt/raft': app, '/var/lib/raft': data, '/etc/raft': join(root, 'deploy/compose') };
+  const mounts = {
+    '/app': app,
+    '/opt/raft': app,
+    '/var/lib/raft': data,
+    '/etc/raft': join(root, 'deploy/compose'),
+    '/run/raft/certs': certs,
+  };
   const env = { ...services[name].environment, CLUSTER_SECRET: 's'.repeat(32), RAFT_TOKEN: token };
   return {
     name,
@@ -41,6 +50,18 @@ const nodes = places.map(({ name, namespace, v4 }) => {
 });
 const [first, , last] = nodes;
 assert.ok(first && last);
+
+// The second run renews the certificate.
+const issuer = { ...first.container, env: {}, mounts: { ...first.container.mounts, '/var/lib/raft': certs } };
+for (const _ of [1, 2]) {
+  const [shell, flags, script] = certsService.entrypoint;
+  const { code, output } = await outputIn(issuer, [
+    shell,
+    flags,
+    `cd /var/lib/raft\n${script.replaceAll('raft certs', `${raft} certs`)}`,
+  ]);
+  assert.equal(code, 0, output);
+}
 
 /** Runs every node with a command, on the same volumes. @param {(name: string) => string[]} commandOf @param {() => Promise<void>} check */
 async function withCluster(commandOf, check) {
@@ -59,7 +80,7 @@ async function withCluster(commandOf, check) {
   for (const { program } of running) assert.deepEqual(await program.kill('SIGTERM'), { code: 0, signal: null });
 }
 
-const exampleKey = { host: last.host, port: 8_000, path: '/kv/a' };
+const exampleKey = { host: last.host, port: 8_000, path: '/kv/a', isSecure: true };
 await withCluster(
   () => [raft, ...serverArgs],
   async () => {

@@ -90,6 +90,10 @@ export class Pod {
     return join(volume, basename(path));
   }
 
+  get isSecure() {
+    return this.#spec.containers[0].readinessProbe.httpGet.scheme === 'HTTPS';
+  }
+
   get isInMaintenance() {
     return this.#spec.containers[0].livenessProbe === undefined;
   }

@@ -20,7 +20,6 @@ export class Release {
   acknowledged = [];
   /** The longest time without an acknowledged write, until it is reset. */
   longestGapMs = 0;
-  isSecure = false;
   #lastWriteAt = 0;
   #isWriting = false;
   #uuid = '';
@@ -81,13 +80,13 @@ export class Release {
    * A response of a pod's admin API; undefined for an error.
    * @param {import('./pod.mjs').Pod} pod @param {string} route @param {object} [body] makes it a POST
    */
-  async admin({ ip }, route, body) {
+  async admin({ ip, isSecure }, route, body) {
     const { status, text } = await ask({
       host: ip,
       port: 8_080,
       path: `/consensus/${route}`,
       token: await this.token(['status', 'why'].includes(route) ? 'metrics-token' : 'admin-token'),
-      isSecure: this.isSecure,
+      isSecure,
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
     });
     return status === 200 ? JSON.parse(text) : undefined;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
@@ -43,8 +44,16 @@ const deleteAll = (release) =>
 export const scenarios = {
   /** Also turns dual stack on, for all that follows. */
   async 'rolling-update'(release) {
+    const certificate = () => release.kubelet.secret(`${release.name}-tls`);
+    const first = await certificate();
     await release.replacing(() => release.helm('upgrade', 'ipFamilyPolicy=RequireDualStack'));
     await release.settles(3);
+    assert.ok(release.pods.every(({ isSecure }) => isSecure));
+    assert.deepEqual(await certificate(), first);
+    await release.helm('upgrade', 'tls.dnsNames={raft.example}');
+    const renewed = await certificate();
+    assert.equal(renewed['ca.crt'], first['ca.crt']);
+    assert.ok(new X509Certificate(renewed['tls.crt'] ?? '').checkHost('raft.example'));
   },
 
   async 'new-addresses'(release) {
@@ -161,7 +170,7 @@ export const scenarios = {
     assert.equal(await release.kubectl('get', 'statefulset', release.name, size), '100Gi');
   },
 
-  /** A release of the first chart keeps its data and the example application, until it is told to run the plain server. */
+  /** A release of the first chart keeps its data and the example application, until it is told to run the plain server. Its plain HTTP needs a decision. */
   async 'from-example'({ kubelet }) {
     const { root, folder } = kubelet;
     execFileSync('sh', ['-ec', `git archive ${firstChart} deploy/helm | tar -xC '${folder}'`], { cwd: root });
@@ -173,13 +182,16 @@ export const scenarios = {
       const responses = [await ask(target), await ask({ ...target, token: await release.token('admin-token') })];
       return responses.map(({ status }) => status);
     };
-    await release.replacing(() => release.helm('upgrade', 'image.tag=new'));
+    await assert.rejects(release.helm('upgrade', 'image.tag=new'), /Set adminTls=true/);
+    await release.replacing(() => release.helm('upgrade', 'image.tag=new', 'adminTls=false'));
     await release.settles(3);
     assert.deepEqual(await statuses(), [401, 200]);
-    await release.helmWith({ verb: 'upgrade' }, 'image.tag=new');
+    await assertStatus(release);
+    await release.helmWith({ verb: 'upgrade' }, 'image.tag=new', 'adminTls=false');
     assert.equal(await release.kubectl('get', 'service', 'old', '-o=jsonpath={.spec.ports[*].name}'), 'app admin');
-    await release.replacing(() => release.helm('upgrade', 'example=false'));
+    await release.replacing(() => release.helm('upgrade', 'example=false', 'adminTls=true'));
     await release.settles(3);
+    await assertStatus(release);
     assert.deepEqual(await statuses(), [0, 0]);
     await release.replacing(() => release.kubectl('scale', 'statefulset/old', '--replicas=0'));
   },
@@ -191,7 +203,6 @@ export const scenarios = {
     const stringData = { 'tls.crt': cert, 'tls.key': key, 'ca.crt': authority.cert };
     await kubelet.api.call('POST', `${core}/secrets`, { metadata: { name: 'certificates' }, stringData });
     const release = new Release(kubelet, 'six');
-    release.isSecure = true;
     kubelet.prefersIpv6 = true;
     await release.helm(
       'install',

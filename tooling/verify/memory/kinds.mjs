@@ -233,6 +233,6 @@ export const kinds = {
   ]),
   roles: access((role) => [
     { op: 'addRole', role },
-    { op: 'permit', role, access: 'readwrite', ...bytePrefixRange(role) },
+    { op: 'permit', role, access: 'readwrite', ...bytePrefixRange(`${role}/`) },
   ]),
 };

@@ -1,7 +1,9 @@
 // Runs the programs of docs/guides/deploying.md and frameworks.md, with their addresses moved to loopback.
+import { join } from 'node:path';
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
-import { printedProgram } from '../install/manual.mjs';
+import { root } from '../../scripts/lib/workspace.mjs';
+import { printedLines, printedProgram } from '../install/manual.mjs';
 
 /** @typedef {import('../install/project.mjs').Project} Project */
 /** @typedef {import('../../processes/program.mjs').Program} Program */
@@ -85,6 +87,9 @@ export async function threeMachines(project) {
 export async function replicas(project) {
   const adapt = await addresses('members');
   for (const name of ['member.mjs', 'replica.mjs', 'function.mjs']) writeExample(project, name, adapt);
+  const certificates = printedLines('certificates', 'deploying.md', 'runbook').replace(/10\.0\.0\.\d/g, '127.0.0.1');
+  // The operator's machine has the command, and the project has not.
+  await project.run(certificates.replaceAll('npx raft', `node ${join(root, 'packages/cli/dist/cli.js')}`));
   project.write('invoke.mjs', "await (await import('./function.mjs')).handler({ to: 'ann' });");
   const members = ids.map((id) => start(project, `member.mjs ${id}`));
   // The members may take longer to listen than a client waits.

@@ -1,5 +1,5 @@
 {{- define "raft.defaultConfig" -}}
-{{- $scheme := ternary "https" "http" .Values.tls.enabled -}}
+{{- $hasTls := not (empty (include "raft.hasTls" .)) -}}
 {{- $given := dig "consensus" dict .Values.config -}}
 {{- if include "raft.isExample" . }}
 http:
@@ -32,10 +32,10 @@ consensus:
   admin_api:
     bind_addr: ${LISTEN_ADDRESS}
     bind_port: 8080
-    advertise_url: {{ $scheme }}://${POD_NAME}.{{ include "raft.domain" . }}:{{ dig "admin_api" "bind_port" 8080 $given | int }}
+    advertise_url: {{ ternary "https" "http" $hasTls }}://${POD_NAME}.{{ include "raft.domain" . }}:{{ dig "admin_api" "bind_port" 8080 $given | int }}
     enable_auth: true
     api_key_file: /run/raft/secrets/admin-token
-    {{- if .Values.tls.enabled }}
+    {{- if $hasTls }}
     tls:
       cert_file: /run/raft/tls/tls.crt
       key_file: /run/raft/tls/tls.key
@@ -47,7 +47,7 @@ consensus:
   etcd_api:
     enabled: true
     bind_addr: ${LISTEN_ADDRESS}
-    advertise_url: {{ if dig "etcd_api" "tls" "cert_file" "" $given }}https{{ else }}{{ $scheme }}{{ end }}://${POD_NAME}.{{ include "raft.domain" . }}:{{ dig "etcd_api" "bind_port" 2379 $given | int }}
+    advertise_url: {{ if or .Values.tls.enabled (dig "etcd_api" "tls" "cert_file" "" $given) }}https{{ else }}http{{ end }}://${POD_NAME}.{{ include "raft.domain" . }}:{{ dig "etcd_api" "bind_port" 2379 $given | int }}
     {{- if .Values.tls.enabled }}
     tls:
       cert_file: /run/raft/tls/tls.crt

@@ -46,10 +46,6 @@ metadata:
 {{ .Values.existingSecret | default .Release.Name }}
 {{- end }}
 
-{{- define "raft.tlsSecret" -}}
-{{ .Values.tls.existingSecret | default (print .Release.Name "-tls") }}
-{{- end }}
-
 {{/* An upgrade keeps what `kubectl scale` has set, and never stops half of the pods or more. */}}
 {{- define "raft.replicas" -}}
 {{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | dig "spec" "replicas" -1 | int -}}
@@ -95,5 +91,5 @@ as the limit, and pods that run that way continue to, until the request is lower
 httpGet:
   port: admin
   path: {{ include "raft.adminPath" $root }}/{{ index . 1 }}
-  scheme: {{ ternary "HTTPS" "HTTP" $root.Values.tls.enabled }}
+  scheme: {{ ternary "HTTP" "HTTPS" (empty (include "raft.hasTls" $root)) }}
 {{- end }}

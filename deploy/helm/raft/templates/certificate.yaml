@@ -1,5 +1,4 @@
-{{- if and .Values.tls.enabled (not .Values.tls.existingSecret) }}
-{{- $_ := required "tls.enabled needs tls.issuerRef.name or tls.existingSecret" .Values.tls.issuerRef.name }}
+{{- if and (include "raft.hasTls" .) (not .Values.tls.existingSecret) (.Values.tls.issuerRef).name }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
 {{ include "raft.metadata" (list . "") }}

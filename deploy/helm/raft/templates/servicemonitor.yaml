@@ -13,7 +13,7 @@ spec:
       interval: {{ .Values.serviceMonitor.interval }}
       authorization:
         credentials: { name: {{ include "raft.secret" . | quote }}, key: metrics-token }
-      {{- if .Values.tls.enabled }}
+      {{- if include "raft.hasTls" . }}
       scheme: https
       tlsConfig:
         serverName: any.{{ include "raft.domain" . }}

@@ -1,4 +1,5 @@
 {{- $ports := include "raft.ports" . | fromYaml -}}
+{{- $hasTls := include "raft.hasTls" . -}}
 {{- $tag := include "raft.text" (dig "tag" "" .Values.image) | default .Chart.AppVersion -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -80,14 +81,11 @@ spec:
             # For `kubectl exec POD -- raft …`.
             - name: RAFT_TOKEN
               valueFrom: { secretKeyRef: { name: {{ include "raft.secret" . | quote }}, key: admin-token } }
-            {{- if .Values.tls.enabled }}
             - name: RAFT_ENDPOINT
-              value: $(POD_NAME).{{ include "raft.domain" . }}:{{ $ports.admin }}
+              value: {{ if not $hasTls }}http://{{ end }}$(POD_NAME).{{ include "raft.domain" . }}:{{ $ports.admin }}
+            {{- if $hasTls }}
             - name: RAFT_CACERT
               value: /run/raft/tls/ca.crt
-            {{- else if ne (int $ports.admin) 8080 }}
-            - name: RAFT_ENDPOINT
-              value: 127.0.0.1:{{ $ports.admin }}
             {{- end }}
             {{- range .Values.env }}
             - {{ toJson . }}
@@ -127,7 +125,7 @@ spec:
             - { name: data, mountPath: /var/lib/raft }
             - { name: config, mountPath: /etc/raft, readOnly: true }
             - { name: secrets, mountPath: /run/raft/secrets, readOnly: true }
-            {{- if .Values.tls.enabled }}
+            {{- if $hasTls }}
             - { name: tls, mountPath: /run/raft/tls, readOnly: true }
             {{- end }}
             - { name: tmp, mountPath: /tmp }
@@ -139,7 +137,7 @@ spec:
           configMap: { name: {{ .Release.Name | quote }} }
         - name: secrets
           secret: { secretName: {{ include "raft.secret" . | quote }}, defaultMode: 288 } # 0440
-        {{- if .Values.tls.enabled }}
+        {{- if $hasTls }}
         - name: tls
           secret: { secretName: {{ include "raft.tlsSecret" . | quote }}, defaultMode: 288 }
         {{- end }}
