@@ -3,6 +3,6 @@
  * @module
  */
 
+export { isFixedHost, isLoopbackHost, isPlainOnNetwork } from './util/hosts.js';
 export { checkLibrary, type Majors } from './util/library-version.js';
-export { isFixedHost, isLoopbackHost, isPlainOnNetwork } from './util/loopback.js';
 export { agentFor, proxyFor, viaProxy } from './util/proxy.js';

@@ -13,19 +13,3 @@ export function isLoopback({ address }: Addressed): boolean {
 export function isRemote(place: Addressed): boolean {
   return isIP(place.address) !== 0 && !isLoopback(place);
 }
-
-/** Whether only this machine can be reached at `host`: a name, an IP address, or the `hostname` of a URL. */
-export function isLoopbackHost(host: string): boolean {
-  return /^(?:localhost|::1|\[::1\]|(?:::ffff:)?127\.[\d.]+)$/i.test(host);
-}
-
-/** Whether the `hostname` of a URL is an IP address or under `localhost`, so that no DNS server decides where it leads. */
-export function isFixedHost(hostname: string): boolean {
-  return /(?:^|\.)localhost$/.test(hostname) || isIP(hostname.replace(/[[\]]/g, '')) !== 0;
-}
-
-/** Whether a request to this URL would cross a network without TLS. */
-export function isPlainOnNetwork(url: string): boolean {
-  const { protocol, hostname } = new URL(url);
-  return protocol === 'http:' && !isLoopbackHost(hostname);
-}
