@@ -98,7 +98,7 @@ describe('maxMemoryBytes', () => {
     const release = hold(storage);
     const settled = Promise.allSettled(Array.from({ length: 50 }, () => node.apply(padded)));
     await node.updateConfig({ maxMemoryBytes: 20_000 });
-    expect(await memory()).toMatchObject({ level: 'degraded', message: expect.stringContaining('MiB') });
+    expect(await memory()).toMatchObject({ level: 'degraded', message: expect.stringContaining('KiB') });
     release();
     await settled;
   });
