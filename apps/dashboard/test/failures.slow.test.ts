@@ -134,17 +134,6 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
     expect(browser.complaints).toEqual([]);
   });
 
-  it('a member that cannot list the newest first shows the oldest first, and says so', async () => {
-    const old = queue(kv, 'old');
-    for (const _ of await old.pushMany(['earlier', 'later'], { attempts: 1 })) await (await old.take()).nack();
-    await page.route('**/read?*', (route) =>
-      route.continue({ postData: route.request().postData()!.replace('"newest"', '"unknown"') }),
-    );
-    await go('queues/old/dead/');
-    await page.getByText('Oldest first: upgrade this member').waitFor();
-    expect(await firstRow('jobs').textContent()).toContain('earlier');
-  });
-
   it("a gateway's response is neither a success, a rejection nor a backup", async () => {
     const gateway = await startGateway(server.url);
     const behind = await browser.open(`${gateway.url}/dashboard`);

@@ -105,14 +105,7 @@ describe('health on a follower', () => {
     expect(notes).toContain(`All is well\nrecent writes took 4.2 ms on average (p99: 31 ms) on ${other}`);
   });
 
-  it.each([false, true])('does not call slow writes well, and exits with 0 (an older node: %s)', async (isOlder) => {
-    const { fetch } = globalThis;
-    vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
-      const response = await fetch(url, init);
-      if (!isOlder || !String(url).includes('/cluster?')) return response;
-      const headers = [...response.headers].filter(([name]) => name !== 'content-length');
-      return Response.json({ ...(await response.json()), headline: 'All is well' }, { headers });
-    });
+  it('does not call slow writes well, and exits with 0', async () => {
     const { code, notes } = await health(other, { avgApplyLatencyMs: 1_200, applyLatencyP99Ms: 2_000 });
     expect(code).toBe(0);
     expect(notes).toContain(`Writes are slow: 1.2 s on ${other}`);

@@ -13,7 +13,7 @@ describe.each(releasesWith('records.json'))('release %s', (release) => {
 
   test('has exports that are read with their sequence number', async () => {
     const { readExport } = await load('cli/values/export-file');
-    const lines = Readable.from(pinned.export.split('\n').map((line) => Buffer.from(line)));
+    const lines = Readable.from(pinned.export.split('\n'));
     expect(await readExport(lines, 'export')).toMatchObject({ pairs: [{ key: 'a' }], sequence: 1e12 });
   });
 });

@@ -223,7 +223,7 @@ it('keeps its listeners when the member moves to this process', async () => {
   await expect.poll(() => heard).toContain('snapshot.completed');
 });
 
-it('with a member of version 0.2.0, getters work, and stats() fails with RAFT_UNSUPPORTED_VERSION', async () => {
+it('a process does not share a directory whose member is older than 0.13.0, and says how to upgrade', async () => {
   const dir = newFolder();
   const status = {
     nodeId: 'a',
@@ -237,10 +237,10 @@ it('with a member of version 0.2.0, getters work, and stats() fails with RAFT_UN
   };
   const server = createServer();
   await listenIn(dir, server, (socket) => new FramedSocket(socket).send(JSON.stringify([['status', status]])));
-  const cluster = await joinCluster({ dir });
-  expect(cluster.role).toBe('leader');
-  await expect(cluster.stats()).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
-  await cluster.stop();
+  await expect(joinCluster({ dir })).rejects.toMatchObject({
+    code: 'RAFT_UNSUPPORTED_VERSION',
+    message: expect.stringContaining('Back up, stop all members and clients'),
+  });
   await once(server.close(), 'close');
 });
 
