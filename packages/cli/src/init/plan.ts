@@ -1,5 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { join, posix, resolve } from 'node:path';
+import { isLoopbackHost } from '@raft/core/extensions';
 import { invalidArgument } from '@raft/core/internal';
 
 export interface InitOptions {
@@ -22,7 +23,6 @@ export interface PlannedNode {
   readonly dataDir: string;
 }
 
-const isLoopback = (host: string): boolean => /^(localhost|::1|127\.[\d.]+)$/i.test(host);
 /** These names are taken in the directory. */
 const reserved = ['ca', 'admin', 'certs', 'data', 'backup-key', 'admin.env'];
 
@@ -51,8 +51,8 @@ function parsed(text: string, index: number): Pick<PlannedNode, 'id' | 'host'> {
 export function planNodes(given: readonly string[], options: InitOptions): PlannedNode[] {
   const nodes = (given.length > 0 ? given : Array<string>(3).fill('127.0.0.1')).map(parsed);
   if (new Set(nodes.map(({ id }) => id.toLowerCase())).size < nodes.length) rejectPlan('every node needs its own id');
-  const isLocal = nodes.every(({ host }) => isLoopback(host));
-  if (!isLocal && nodes.some(({ host }) => isLoopback(host))) {
+  const isLocal = nodes.every(({ host }) => isLoopbackHost(host));
+  if (!isLocal && nodes.some(({ host }) => isLoopbackHost(host))) {
     rejectPlan('other machines cannot reach a loopback address: give the address of every machine');
   }
   if (!isLocal && new Set(nodes.map(({ host }) => host.toLowerCase())).size < nodes.length) {
@@ -81,7 +81,7 @@ export function planNodes(given: readonly string[], options: InitOptions): Plann
   return planned;
 }
 
-export const runsHere = ({ host }: PlannedNode): boolean => isLoopback(host);
+export const runsHere = ({ host }: PlannedNode): boolean => isLoopbackHost(host);
 
 export const fileOf = (node: PlannedNode, name: string): string =>
   (runsHere(node) ? join : posix.join)(node.configDir, name);

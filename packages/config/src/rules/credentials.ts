@@ -1,5 +1,4 @@
 import { isLoopbackHost } from '@raft/core/extensions';
-import { isLoopback } from '../values/address.js';
 import { isMasked, type Secret } from '../values/secret.js';
 import { type Rule, usesTls } from './rule.js';
 
@@ -38,14 +37,14 @@ export const credentialRules: readonly Rule[] = [
     key: 'admin_api.api_key',
     concernsRunningNode: true,
     must: `have ${strongBeyondLoopback}`,
-    holds: ({ admin_api: { bind_addr, api_key } }) => isLoopback(bind_addr) || isStrong(api_key),
+    holds: ({ admin_api: { bind_addr, api_key } }) => isLoopbackHost(bind_addr) || isStrong(api_key),
   },
   {
     key: 'admin_api.tokens',
     concernsRunningNode: true,
     must: `each have ${strongBeyondLoopback}`,
     holds: ({ admin_api: { bind_addr, tokens } }) =>
-      isLoopback(bind_addr) || tokens.every(({ token }) => isStrong(token)),
+      isLoopbackHost(bind_addr) || tokens.every(({ token }) => isStrong(token)),
   },
   {
     key: 'discovery.endpoints',

@@ -1,5 +1,5 @@
+import { isLoopbackHost } from '@raft/core/extensions';
 import type { ResolvedConfig } from '../schema/config.js';
-import { isLoopback } from '../values/address.js';
 import { isMasked } from '../values/secret.js';
 import type { Rule } from './rule.js';
 
@@ -7,7 +7,7 @@ const guide = 'docs/guides/security.md';
 const makeSecret = 'Make a secret with "openssl rand -base64 32", and give the same one to all members';
 
 const isLocal = ({ bind_addr, transport }: ResolvedConfig): boolean =>
-  isLoopback(bind_addr) || transport.type === 'memory';
+  isLoopbackHost(bind_addr) || transport.type === 'memory';
 
 export const secretRules: readonly Rule[] = [
   {

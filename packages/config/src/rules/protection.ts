@@ -1,4 +1,4 @@
-import { isLoopback } from '../values/address.js';
+import { isLoopbackHost } from '@raft/core/extensions';
 import { isMasked } from '../values/secret.js';
 import { credentialRules } from './credentials.js';
 import { type Rule, usesTls } from './rule.js';
@@ -68,13 +68,13 @@ export const protectionRules: readonly Rule[] = [
     key: 'admin_api.allow_unauthenticated',
     must: 'be true to listen on `admin_api.bind_addr`, which is not loopback, without `admin_api.enable_auth`',
     holds: ({ admin_api: { enabled, enable_auth, bind_addr, allow_unauthenticated } }) =>
-      !enabled || enable_auth || isLoopback(bind_addr) || allow_unauthenticated,
+      !enabled || enable_auth || isLoopbackHost(bind_addr) || allow_unauthenticated,
   },
   {
     key: 'etcd_api.allow_unauthenticated',
     must: 'be true to listen on `etcd_api.bind_addr`, which is not loopback, without `etcd_api.tls.ca_file`',
     holds: ({ etcd_api: { enabled, tls, bind_addr, allow_unauthenticated } }) =>
-      !enabled || tls.ca_file !== undefined || isLoopback(bind_addr) || allow_unauthenticated,
+      !enabled || tls.ca_file !== undefined || isLoopbackHost(bind_addr) || allow_unauthenticated,
   },
   {
     key: 'etcd_api.default_role',

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
+import { isLoopbackHost } from '@raft/core/extensions';
 import { isTree, type Path, pathText, type Tree } from '../path.js';
-import { isLoopback } from '../values/address.js';
 import type { Finding, Layer, Report } from './layer.js';
 
 /** The address keys of each section, with the key of their port. */
@@ -69,6 +69,6 @@ function isOwnAddress(
   { address, port }: Tree,
   { bind_addr, bind_port, advertise_addr, advertise_port }: Tree,
 ): boolean {
-  const isOwnHost = address === advertise_addr || address === bind_addr || isLoopback(String(address));
+  const isOwnHost = address === advertise_addr || address === bind_addr || isLoopbackHost(String(address));
   return isOwnHost && port === (advertise_port ?? bind_port ?? port);
 }

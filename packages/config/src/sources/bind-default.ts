@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
+import { isLoopbackHost } from '@raft/core/extensions';
 import { isTree, valueAt } from '../path.js';
-import { isLoopback } from '../values/address.js';
 import type { Layer } from './layer.js';
 import { merged } from './merge.js';
 
@@ -18,7 +18,7 @@ function ownLoopback(given: Layer): string | undefined {
   const { node_id, advertise_addr } = given.values;
   const entry = peersIn(given).find((peer) => isTree(peer) && peer.id === node_id);
   const own = advertise_addr ?? (isTree(entry) ? entry.address : undefined);
-  return typeof own === 'string' && isLoopback(own) ? own : undefined;
+  return typeof own === 'string' && isLoopbackHost(own) ? own : undefined;
 }
 
 /**

@@ -2,8 +2,6 @@ import { isIP } from 'node:net';
 
 export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';
 
-export const isLoopback = (host: string): boolean => /^(?:localhost|::1|127\.[\d.]+)$/i.test(host);
-
 /** A wildcard in any spelling, such as `[::]`, `::0` or `0`. A machine that dials it reaches itself. */
 export const isUndialable = (host: string): boolean => /^\[?[0:.]+\]?$|^\*$/.test(host);
 

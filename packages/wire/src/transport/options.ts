@@ -1,6 +1,6 @@
 import { RaftError, type TlsOptions } from '@raft/core';
+import { isLoopbackHost } from '@raft/core/extensions';
 import type { CircuitLimits } from '@raft/resilience';
-import { isLoopback } from './address.js';
 import { defaultPeerNames, isPeerName } from './peer-names.js';
 import { protectionProblems } from './protection.js';
 
@@ -117,7 +117,7 @@ export function resolveOptions(name: string, options: TransportOptions): Transpo
   const maxMessageBytes = options.maxMessageBytes ?? 4 * mebibyte;
   const { advertiseAddress = '' } = options;
   const settings: TransportSettings = {
-    host: isLoopback(advertiseAddress) ? advertiseAddress : '0.0.0.0',
+    host: isLoopbackHost(advertiseAddress) ? advertiseAddress : '0.0.0.0',
     port: 7000,
     timeoutMs: 10_000,
     connectionTimeoutMs: 5_000,

@@ -1,6 +1,7 @@
 /** The rules for the options that keep others off a transport's port. */
+
 import { RaftError } from '@raft/core';
-import { isLoopback } from './address.js';
+import { isLoopbackHost } from '@raft/core/extensions';
 import type { Carrier } from './carrier.js';
 import { isKeyed, withoutLineEnds } from './keys.js';
 import type { TransportSettings } from './options.js';
@@ -26,7 +27,7 @@ export function protectionProblems(settings: TransportSettings): string[] {
   }
   if (clusterSecret === undefined && previous.length > 0) return ['previousClusterSecrets without a clusterSecret'];
   if (typeof allowUnauthenticated !== 'boolean') return ['an allowUnauthenticated that is neither true nor false'];
-  return isLoopback(settings.host) ? [] : exposures(settings);
+  return isLoopbackHost(settings.host) ? [] : exposures(settings);
 }
 
 function exposures({ host, clusterSecret, tls, allowUnauthenticated }: TransportSettings): string[] {

@@ -1,8 +1,9 @@
 import type { TlsOptions, Transport } from '@raft/core';
+import { isLoopbackHost } from '@raft/core/extensions';
 import { ownEntry } from '../../derived.js';
 import { valueAt } from '../../path.js';
 import type { ResolvedConfig } from '../../schema/config.js';
-import { isLoopback, isWildcard } from '../../values/address.js';
+import { isWildcard } from '../../values/address.js';
 import { compressionNames, transportNames, type transportOptions } from '../transport.js';
 
 type Settings = Partial<ReturnType<typeof transportOptions>> & { readonly tls?: TlsOptions };
@@ -33,5 +34,5 @@ export function transportValues(transport: Transport, config: ResolvedConfig): R
 /** Either wildcard can be the default of `bind_addr`, and so can the node's own address on loopback. */
 function mayBeDefault(config: ResolvedConfig): boolean {
   const { bind_addr, advertise_addr = ownEntry(config)?.address } = config;
-  return isWildcard(bind_addr) || (isLoopback(bind_addr) && bind_addr === advertise_addr);
+  return isWildcard(bind_addr) || (isLoopbackHost(bind_addr) && bind_addr === advertise_addr);
 }
