@@ -53,6 +53,8 @@ export class Router implements LinkListener {
   /** The URLs that have led to this cluster. */
   readonly #proven = new Set<string>();
   #advertised: readonly string[] = [];
+  /** The advertised URLs that are not dialled, because the token would cross the network in plain text. */
+  #withheld: readonly string[] = [];
   /** Whether each member advertises a URL of its own, so that none of those is a load balancer's. */
   #hasOwnUrls = false;
   readonly #cluster: ClusterIdentity;
@@ -130,6 +132,10 @@ export class Router implements LinkListener {
       (url) =>
         `${this.#nameOf(url)}: ${this.problems.get(url)?.message ?? this.#probes.get(url)?.whyPending ?? 'no response'}`,
     );
+    if (this.#withheld.length > 0) {
+      const urls = this.#withheld.join(', ');
+      reasons.push(`the token is not sent in plain text to ${urls}: if you trust the network, list them in endpoints`);
+    }
     return new RaftError('RAFT_CONNECTION_FAILED', `no node of the cluster can be reached (${reasons.join('; ')})`);
   }
 
@@ -272,9 +278,9 @@ export class Router implements LinkListener {
     const known = this.#urls;
     // Ignore plain HTTP URLs that are advertised over TLS, so that the token and data are never sent unencrypted.
     const scheme = link.url.startsWith('https:') ? 'https:' : 'http';
-    const urls = status.urls
-      .flatMap((url) => normalUrl(url) ?? [])
-      .filter((url) => url.startsWith(scheme) && (this.#settings.allowsPlainText || !isPlainOnNetwork(url)));
+    const offered = status.urls.flatMap((url) => normalUrl(url) ?? []).filter((url) => url.startsWith(scheme));
+    this.#withheld = this.#settings.allowsPlainText ? [] : offered.filter(isPlainOnNetwork);
+    const urls = offered.filter((url) => !this.#withheld.includes(url));
     // A node knows the URLs only of members that it has reached, so older ones are kept for a while.
     this.#advertised = [...new Set([...urls, ...this.#advertised])].slice(0, Math.max(urls.length, status.members));
     this.#hasOwnUrls = new Set(urls).size >= status.members;

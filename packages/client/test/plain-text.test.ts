@@ -32,3 +32,15 @@ it('a client with a token dials an advertised plain URL only if one of its own e
   expect(await knows({ endpoints: local })).toBe(true);
   expect(await knows({ endpoints: local.replace('127.0.0.1', remote), token })).toBe(true);
 });
+
+it('a client that cannot fail over names the members that it keeps its token from', async () => {
+  const adminUrl = `http://${remote}:1/consensus`;
+  await using cluster = await Cluster.start(1, {}, { adminUrl });
+  const [member] = cluster.members;
+  const client = await cluster.connect({ endpoints: member.proxy.address, token });
+  await member.proxy.close();
+  await expect(client.read('anything', { timeoutMs: 500 })).rejects.toMatchObject({
+    code: 'RAFT_CONNECTION_FAILED',
+    message: expect.stringContaining(`the token is not sent in plain text to ${adminUrl}`),
+  });
+});
