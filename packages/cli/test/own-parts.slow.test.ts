@@ -55,5 +55,7 @@ it.each([
 it('joinCluster does not start with a secret that its own transport lacks', async () => {
   const parts = { thread: false, transport: tcpTransport({ host: '127.0.0.1', port: 0 }) };
   const options = { id: 'a', peers: 'a=127.0.0.1:1', dir: newFolder(), secret: 'a secret that is long enough' };
-  await expect(joinCluster({ ...options, ...parts })).rejects.toThrow('security.cluster_secret must be left out');
+  await expect(joinCluster({ ...options, ...parts })).rejects.toThrow(
+    'security.cluster_secret must agree with the transport',
+  );
 });

@@ -131,7 +131,7 @@ describe('a key beside a part that is given in code', () => {
     await node.reload();
     expect(warned()).toEqual(['bind_port']);
     settings.security = { cluster_secret: secret };
-    await expect(node.reload()).rejects.toThrow('security.cluster_secret must be left out');
+    await expect(node.reload()).rejects.toThrow('security.cluster_secret must agree with the transport');
     expect(JSON.stringify(lines)).not.toContain(secret);
   });
 

@@ -24,7 +24,6 @@ describe('beyond loopback', () => {
     [{ ...at('127.0.0.1'), bind_addr: '0.0.0.0' }, 'must be set'],
     [{ ...at('127.0.0.1'), advertise_addr: 'a.example' }, 'must be set'],
     [{ security: { ...mutual, enable_mtls: false, enable_tls: true } }, 'must be set'],
-    [{ security: { ...mutual, skip_verify: true } }, 'must be set'],
     [{ security: { cluster_secret: 'undefined' } }, 'must have 16 characters'],
     [{ security: { cluster_secret: 'x', allow_unauthenticated: true } }, 'must have 16 characters'],
   ])('%j is refused in two lines', async (settings, rule) => {
@@ -35,6 +34,11 @@ describe('beyond loopback', () => {
 
   it.each([{ cluster_secret: secret }, mutual, { allow_unauthenticated: true }])('%j is accepted', async (security) => {
     expect((await checked({ security })).config.bind_addr).toBe('0.0.0.0');
+  });
+
+  it.each([{}, { cluster_secret: secret }])('skip_verify is refused beside %j', async (others) => {
+    const security = { ...mutual, ...others, skip_verify: true };
+    await expect(checked({ security })).rejects.toThrow('skip_verify is true, but must be false');
   });
 
   it('a reload that removes the secret is rejected, because the next start would fail', async () => {

@@ -52,7 +52,11 @@ export const security = group('Peer authentication, and encryption in transit an
     { otherwise: '`["{id}"]`' },
   ),
   ...tlsPolicyKeys('between nodes'),
-  skip_verify: key('Accept any certificate: encryption without authentication. For tests.', flag(), false),
+  skip_verify: key(
+    'Accept any certificate: encryption without authentication. For tests: beyond loopback, it needs `allow_unauthenticated`.',
+    flag(),
+    false,
+  ),
   cluster_secret: optionalKey(
     'A random secret that all members share. It keeps other nodes out, and encrypts the traffic between members unless certificates do. Beyond loopback, it needs 16 characters or more.',
     secret(),

@@ -1,7 +1,7 @@
 import { isLoopbackHost } from '@raft/core/extensions';
 import type { ResolvedConfig } from '../schema/config.js';
 import { isMasked } from '../values/secret.js';
-import type { Rule } from './rule.js';
+import { type Rule, usesTls } from './rule.js';
 
 const guide = 'docs/guides/security.md';
 const makeSecret = 'Make a secret with "openssl rand -base64 32", and give the same one to all members';
@@ -23,11 +23,17 @@ export const secretRules: readonly Rule[] = [
  */
 export const peerPortRules: readonly Rule[] = [
   {
+    key: 'security.skip_verify',
+    must: `be false, because other machines can reach \`bind_addr\`, and anyone on the way could read the data. Put the certificates' authority into \`security.ca_file\`: see ${guide}#certificates-for-nodes`,
+    holds: (config) =>
+      isLocal(config) || !usesTls(config) || !config.security.skip_verify || config.security.allow_unauthenticated,
+  },
+  {
     key: 'security.cluster_secret',
-    must: `be set (in joinCluster, the option secret), or else \`security.enable_mtls\` without \`security.skip_verify\`, because other machines can reach \`bind_addr\`. ${makeSecret}. For a cluster that already runs without one, see ${guide}#add-a-secret`,
+    must: `be set (in joinCluster, the option secret), or else \`security.enable_mtls\`, because other machines can reach \`bind_addr\`. ${makeSecret}. For a cluster that already runs without one, see ${guide}#add-a-secret`,
     holds: (config) => {
-      const { cluster_secret, enable_mtls, skip_verify, allow_unauthenticated } = config.security;
-      return isLocal(config) || cluster_secret !== undefined || (enable_mtls && !skip_verify) || allow_unauthenticated;
+      const { cluster_secret, enable_mtls, allow_unauthenticated } = config.security;
+      return isLocal(config) || cluster_secret !== undefined || enable_mtls || allow_unauthenticated;
     },
   },
   {

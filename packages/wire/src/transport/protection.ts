@@ -31,6 +31,12 @@ export function protectionProblems(settings: TransportSettings): string[] {
 }
 
 function exposures({ host, clusterSecret, tls, allowUnauthenticated }: TransportSettings): string[] {
+  // A secret would not help: whoever is on the way can end both TLS connections, and pass its proofs on.
+  if (tls?.skipVerify && !allowUnauthenticated) {
+    return [
+      `tls.skipVerify on host = ${host}, where anyone on the way could read the data: give the credentials a ca instead`,
+    ];
+  }
   if (clusterSecret === undefined) {
     if (allowUnauthenticated || verifiesDiallers(tls)) return [];
     const choices = "set clusterSecret, or mutual tls with a ca, or host: '127.0.0.1'";

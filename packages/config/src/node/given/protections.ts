@@ -6,7 +6,7 @@ import { isSet } from '../changes.js';
 import { settingsOf } from './transport-keys.js';
 
 const must =
-  'be left out, because it does not reach the transport that is given in code. Protect that transport where you create it, with clusterSecret or tls';
+  'agree with the transport that is given in code, which it does not reach. Give that transport the same clusterSecret or tls where you create it';
 
 /** Throws `RAFT_INVALID_CONFIG` if the configuration promises a protection that `transport` is not known to have. */
 export function requireProtections(transport: Transport, { config, files }: LoadedConfig): void {
