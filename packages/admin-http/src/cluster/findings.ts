@@ -81,8 +81,8 @@ export function findings({ members, hasQuorum }: Pick<ClusterView, 'members' | '
 function problemOf(check: HealthCheck, report: MemberReport): ClusterProblem {
   const { name, message, nextStep, isCustom } = check;
   return {
-    // The message of that check begins with its name.
-    message: name === 'event-loop' ? message : `${name}: ${message}`,
+    // The name is not repeated, as in `event-loop delay p99: 18 ms`.
+    message: message.startsWith(`${name} delay`) ? message : `${name}: ${message}`,
     nextStep,
     runbook: runbookOf(check, report),
     ...(isCustom && { isCustom }),
