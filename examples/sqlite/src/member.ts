@@ -33,11 +33,8 @@ export async function startMember(application: Application, settings: Settings) 
 export async function startNode(application: Application, { dir, self, peers, secret, options }: Settings) {
   const stateMachine = new SqliteMachine(databaseIn(dir), application);
   try {
-    const transport = tcpTransport({
-      host: self.address,
-      port: self.port,
-      clusterSecret: secret,
-    });
+    const transport =
+      options?.transport ?? tcpTransport({ host: self.address, port: self.port, clusterSecret: secret });
     const node: Node = new RaftNode({
       nodeId: self.id,
       peers,

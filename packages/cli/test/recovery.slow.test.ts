@@ -48,8 +48,8 @@ it('a backup of a cluster is restored into the storage of a new one', async () =
   expect((await raft(['recover', ...config], {}, ['d'])).code).toBe(0);
 }, 60_000);
 
-it.each(['sqlite', 'lmdb'])(
-  '%s: rekey names the compaction, which leaves no plain text',
+it.each(['sqlite', 'level', 'lmdb'])(
+  '%s: rekey compacts, which leaves no plain text',
   async (type) => {
     const path = join(folder, `plain-${type}`);
     const base = { node_id: 'a', peers: ['a=127.0.0.1:1'], transport: { type: 'memory' }, storage: { type, path } };
@@ -68,8 +68,7 @@ it.each(['sqlite', 'lmdb'])(
 
     const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32), previous_encryption_keys: ['none'] };
     writeFileSync(`${path}.json`, JSON.stringify({ ...base, security }));
-    expect((await raft(['storage', 'rekey', '-c', `${path}.json`])).out).toContain('raft storage compact');
-    expect((await raft(['storage', 'compact', '-c', `${path}.json`])).code).toBe(0);
+    expect((await raft(['storage', 'rekey', '-c', `${path}.json`])).code).toBe(0);
     expect(isReadable()).toBe(false);
   },
   60_000,

@@ -14,6 +14,9 @@ const libraryNames = /\b\w+\((?:'[^']*'|\w+, \{[^}]*\})?\)|\b[a-z]+(?:[A-Z][a-z]
 
 /** Names in messages about mistakes in a program, which no configuration or command can cause. */
 const forProgrammers: Readonly<Record<string, readonly string[]>> = {
+  'admin-http/src/api.ts': ['adminApi'],
+  'discovery-consul/src/discovery.ts': ['consulDiscovery', 'serviceName'],
+  'discovery-etcd/src/discovery.ts': ['etcdDiscovery'],
   'core/src/util/chunks.ts': ['snapshot()', 'from()'],
   'core/src/disk/snapshot-format.ts': ['snapshot()'],
   'core/src/memory/storage.ts': ['open()'],

@@ -65,7 +65,7 @@ it('a scheduled backup replaces only its own old files, also when the log cannot
   expect(readdirSync(directory)).toEqual([expect.stringMatching(/^c@a@\d+\.backup$/), 'other.backup']);
 });
 
-it('the scheduled backups of an encrypted node are encrypted', async () => {
+it('scheduled backups are encrypted with their own key', async () => {
   const security = { enable_encryption: true, encryption_key: 'cd'.repeat(32) };
   const directory = newDirectory();
   await backingUp(directory, { encryption_key: key }, security);

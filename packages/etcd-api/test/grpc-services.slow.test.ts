@@ -295,7 +295,8 @@ describe('on one member', async () => {
     ['RAFT_VALIDATION', { fatal: true }, '14 etcdserver: server stopped'],
     ['RAFT_TIMEOUT', { indeterminate: false, retryable: false }, '14 etcdserver: request timed out'],
     ['RAFT_NOT_LEADER', { retryable: true }, '14 etcdserver: request timed out'],
-    ['RAFT_INVALID_COMMAND', {}, '2 RAFT_INVALID_COMMAND: 5%25 %C3%A9'],
+    ['RAFT_INVALID_COMMAND', {}, '3 5%25 %C3%A9'],
+    ['RAFT_COMMAND_REJECTED', {}, '2 RAFT_COMMAND_REJECTED: 5%25 %C3%A9'],
   ])('a write that fails with %s %j is not repeated, and gives %s', async (code, options, expected) => {
     const call = await serve(node, { advertiseUrl: cluster.members[0].url });
     await eventually(async () => expect((await client.cluster.memberList({})).members[0].clientURLs).toHaveLength(1));

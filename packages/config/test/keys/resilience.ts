@@ -14,7 +14,13 @@ interface Calls {
 
 /** Asks a registry that fails some times, once or more. Every pause is as long as it may be. */
 async function ask(resilience: ResilienceConfig, failures: number, calls = 1): Promise<Calls> {
-  const given: Config = { node_id: 'a', bind_addr: '10.0.0.1', discovery: { type: 'consul' }, resilience };
+  const given: Config = {
+    node_id: 'a',
+    cluster_id: 'c',
+    bind_addr: '10.0.0.1',
+    discovery: { type: 'consul' },
+    resilience,
+  };
   const { config } = await loadConfig(given, { env: {} });
   const working = memoryDiscovery({ registry: new MemoryRegistry() });
   await working.start();

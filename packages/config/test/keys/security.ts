@@ -28,7 +28,7 @@ export const security: Observations<SecurityConfig> = {
     'connections are encrypted',
     async () => {
       expect(await tlsWith({ enable_tls: true })).toMatchObject({ mutual: false });
-      expect(await tlsWith({})).toBeUndefined();
+      await expect(tlsWith({})).rejects.toThrow('security.enable_tls is false, but must be true');
     },
   ],
   cert_file: mutual,
