@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
 import { dirname, join } from 'node:path';
 import { RaftNode, silentLogger } from '@raft/core';
 import { expect, it, onTestFinished } from 'vitest';
@@ -137,6 +138,13 @@ it('serves commands and queries over HTTP, and names the field of bad input', { 
     const response = await fetch(url, { method: body ? 'POST' : 'GET', headers, body });
     return `${response.status} ${await response.text()}`;
   };
+  const foreign = {
+    host: '127.0.0.1',
+    port: server.address().port,
+    path: '/product?sku=tea',
+    headers: { host: 'other.test' },
+  };
+  expect((await once(get(foreign), 'response'))[0].resume().statusCode).toBe(403);
   const three = '{"sku":"tea","quantity":3}';
   for (const _ of [1, 2]) expect(await send('order', three, 'first')).toMatch(/^200 {"id":1,/);
   expect(await send('order', three)).toMatch(/^422 .*only 2 of tea/);

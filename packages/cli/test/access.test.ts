@@ -83,6 +83,8 @@ it.each([
   ['role add root --read x/', 'built in'],
   ['role add x --write ', '--write-all'],
   ['role add x --write x/*', 'no pattern'],
+  ['role add x --write team-a', 'end it with a separator'],
+  ['kv get k --namespace tenant-1', 'end it with a separator'],
   ['role grant x --read x/', 'there is no role'],
   ['role grant a', 'give a prefix'],
   ['role revoke a a', 'It may read and write the prefix "a/"'],

@@ -74,7 +74,7 @@ it('lists, shows, pauses, runs and removes a schedule', async () => {
 
 const env = () => ({ RAFT_ENDPOINT: cluster.leader.server.url });
 
-it.each(['team-a/', 'a@b/c/', 'plain'])('lists and accepts the names in the namespace %s', async (namespace) => {
+it.each(['team-a/', 'a@b/c/', 'plain.'])('lists and accepts the names in the namespace %s', async (namespace) => {
   const team = kv.namespace(namespace);
   await queue(team, 'm@il').push(1);
   await team.set('_coordination/cron/report/tick', 0);
@@ -86,6 +86,12 @@ it.each(['team-a/', 'a@b/c/', 'plain'])('lists and accepts the names in the name
   expect(await data(`queue list --namespace ${namespace}`)).toMatchObject([{ name: 'm@il' }]);
   await run(`cron remove report@${namespace} --yes`);
   expect(await out('cron list')).not.toContain('report@');
+});
+
+it('still reaches a queue in a stored namespace without a separator', async () => {
+  await queue(kv.storedNamespace('tenant-1'), 'mails').push(1);
+  expect(await out('queue list')).toContain('mails@tenant-1 ');
+  expect(await data('queue show mails@tenant-1')).toMatchObject({ waiting: 1 });
 });
 
 it('keeps a queue whose own name looks like one in a namespace', async () => {
