@@ -32,11 +32,13 @@ describe('below the free-space reserve', () => {
     await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
     const node = cluster.node('b');
     await node.apply({ add: 1 });
+    expect(node.stats().rejectsWrites).toBeUndefined();
     Object.assign(cluster.taken, { a: 1000 * MiB, b: 1000 * MiB, c: 1000 * MiB });
     await after(1_500);
     await expect(node.apply({ add: 1 })).rejects.toMatchObject(noRoom);
     await expect(node.session().apply({ add: 1 })).rejects.toMatchObject(noRoom);
     expect(node.why()).toMatch(/rejects writes, because its disk has 24 MiB free, and the reserve is 128 MiB/);
+    expect(node.stats().rejectsWrites).toBe(true);
     expect((await node.read('total')).value).toBe(1);
     await node.addNode(...placeOf('d'), { learner: true });
     await node.snapshot();
