@@ -2,6 +2,15 @@ import { isIndeterminate, isRetryable, RaftError } from '@raft/core';
 import { fieldOf } from '../error-text.js';
 
 const maxCauses = 4;
+/** In later deliveries, conflicts use attempts. Otherwise a transaction that conflicts with itself would never end. */
+const maxDeliveriesWithFreeConflicts = 100;
+
+interface FailedRun {
+  /** The number of the delivery, from 1. */
+  readonly attempt: number;
+  /** The run has saved new progress. */
+  readonly hasAdvanced: boolean;
+}
 
 /** Throw it in a handler to make the job a dead letter at once, whatever attempts it has left. */
 export class UnrecoverableError extends Error {
@@ -14,19 +23,17 @@ export function isUnrecoverable(error: unknown): boolean {
   return name === 'UnrecoverableError' || (name !== undefined && error instanceof UnrecoverableError);
 }
 
-/**
- * Whether a handler has failed because the cluster is unavailable or full, which is not the fault of its job.
- * `hasAdvanced` says that the run has saved new progress.
- */
-export function isClusterTrouble(error: unknown, hasAdvanced: boolean, depth = 0): boolean {
+/** Whether a handler has failed because the cluster is unavailable or full, or a key is contended: not its job's fault. */
+export function isClusterTrouble(error: unknown, run: FailedRun, depth = 0): boolean {
   if (fieldOf(error, 'name') === undefined || depth > maxCauses || isUnrecoverable(error)) return false;
   // A timeout with `waitedMs` comes from a lock, a transaction or another job, and also happens in a healthy cluster.
   if (!(error instanceof RaftError) || error.details.waitedMs !== undefined) {
-    return isClusterTrouble(fieldOf(error, 'cause'), hasAdvanced, depth + 1);
+    return isClusterTrouble(fieldOf(error, 'cause'), run, depth + 1);
   }
   // A full map is not the job's fault, unless the job's own `pushMany` added jobs before it failed. Without saved
   // progress, each retry would push those jobs again, so such a failure must use up an attempt.
-  if (error.code === 'RAFT_QUOTA_EXCEEDED') return hasAdvanced || !error.details.added;
+  if (error.code === 'RAFT_QUOTA_EXCEEDED') return run.hasAdvanced || !error.details.added;
+  if (error.details.conflicts && run.attempt > maxDeliveriesWithFreeConflicts) return false;
   return error.code === 'RAFT_TIMEOUT' || isRetryable(error) || isIndeterminate(error);
 }
 

@@ -80,18 +80,3 @@ it("job.transact rejects at the job's runTimeoutMs if its function hangs", async
   await after(1_500);
   expect(outcome).toMatchObject({ code: 'RAFT_TIMEOUT', message: expect.stringContaining('runTimeoutMs') });
 });
-
-it('jobs whose transactions always lose use up their attempts, although they wait behind each other', async () => {
-  await using one = await alone({ attempts: 2, backoff: 0 });
-  const ids = await one.jobs.pushMany([...times(10, () => 'loser'), 'healthy']);
-  const losing = async (tx) => {
-    await add(1)(tx);
-    await after(1_500);
-    await one.kv.txn({ then: [{ type: 'increment', key: 'total', by: 1 }] });
-  };
-  const work = (job) => (job.value === 'healthy' ? 'done' : job.transact(losing));
-  await using _ = one.jobs.work(work, { concurrency: 10, ...quiet });
-  await after(120_000);
-  expect(await one.jobs.counts()).toMatchObject({ dead: 10 });
-  expect(await one.jobs.get(ids.at(-1))).toBeNull();
-});

@@ -66,10 +66,9 @@ const situations = [
   { name: 'first reads that return just before the timeout', calls: 20, outage: [0, 4_950], call: (kv) => add(kv, 5_000, 20), failed: 19 },
   { name: 'an outage that leaves just enough time for all', calls: 200, outage: [0, 3_500], call: (kv) => add(kv, 5_000), entriesEach: 1 },
   { name: 'a rush of functions that take most of a turn', calls: 200, everyMs: 450, call: (kv) => add(kv, 30_000, 900), failed: 75, entriesEach: 1 },
-  // One call is charged, because it spends most of its time losing to the other processes rather than waiting in line.
-  { name: 'a rush in three processes', calls: 300, processes: 3, syncMs: 30, call: (kv) => add(kv, 4_000), failed: 250, charged: 1 },
+  { name: 'a rush in three processes', calls: 300, processes: 3, syncMs: 30, call: (kv) => add(kv, 4_000), failed: 250 },
   { name: 'a function that is slower than its timeout', calls: 1, call: (kv) => add(kv, 1_000, 1_100), failed: 1, charged: 1 },
-  { name: 'a function that always loses', calls: 1, call: (kv) => kv.update('k', () => kv.set('k', 0).then(() => 1), { timeoutMs: 2_000 }), failed: 1, charged: 1 },
+  { name: 'a function that always loses', calls: 1, call: (kv) => kv.update('k', () => kv.set('k', 0).then(() => 1), { timeoutMs: 2_000 }), failed: 1 },
   { name: 'an outage after each has lost', calls: 5, outage: [8_000, 30_000], call: (kv, i) => (i === 0 ? overwrite(kv, 7_900) : add(kv, 25_000, 400)), failed: 4, unknown: 2 },
   { name: 'overlapping ranges', calls: 40, call: (kv, i) => kv.transact(async (tx) => tx.set(`s/5${i}`, await tx.count({ start: `s/1${i}`, end: 's/9' }))), entriesEach: 2 },
   { name: 'neighbouring ranges', calls: 9, call: (kv, i) => kv.transact(async (tx) => tx.set(`n/${i}`, await tx.count({ start: `n/${i}`, end: `n/${i}z` }))), entriesEach: 1, slowestMs: 12 },
