@@ -6,10 +6,13 @@ import { root } from '../scripts/lib/workspace.mjs';
 /** One folder for each pinned release, named after its version. */
 export const releasesFolder = join(root, 'tooling', 'compat', 'releases');
 
+/** The folder for the workloads of a version of the map that no release has yet. */
+export const unreleased = 'unreleased';
+
 /** The versions of the pinned releases, oldest first. */
 export const pinnedReleases = () =>
   readdirSync(releasesFolder, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
+    .filter((entry) => entry.isDirectory() && entry.name !== unreleased)
     .map(({ name }) => name)
     .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
 

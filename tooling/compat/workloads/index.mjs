@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { bank } from './bank.mjs';
 import { freeStops } from './free-stops.mjs';
 import { jobs } from './jobs.mjs';
+import { keptIds } from './kept-ids.mjs';
 import { latestResults } from './latest-results.mjs';
 import { machines } from './machines.mjs';
 import { map } from './map.mjs';
@@ -26,7 +27,19 @@ import { suspects } from './suspects.mjs';
  */
 
 /** @type {Record<string, Workload>} */
-export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops, freeStops, latestResults };
+export const workloads = {
+  map,
+  bank,
+  sessions,
+  jobs,
+  schedules,
+  machines,
+  suspects,
+  stops,
+  freeStops,
+  latestResults,
+  keptIds,
+};
 
 /**
  * A workload's data do not depend on the store, so one store is enough.

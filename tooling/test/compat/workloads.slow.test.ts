@@ -1,4 +1,4 @@
-import { createReadStream, truncateSync } from 'node:fs';
+import { createReadStream, existsSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { counter, lock, queue } from '@raft/coordination';
@@ -7,7 +7,7 @@ import { KvClient, KvStateMachine } from '@raft/kv';
 import { readEtcd } from '@raft/kv/etcd';
 import { describe, expect, test } from 'vitest';
 import { portableOf } from '../../../packages/kv/src/store/value.ts';
-import { releasesWith } from '../../compat/releases.mjs';
+import { releasesFolder, releasesWith, unreleased } from '../../compat/releases.mjs';
 import { bookOnce, defineBank } from '../../compat/workloads/bank.mjs';
 import { ownerOf, recordCalls, tagged } from '../../compat/workloads/recording.mjs';
 import { goldenWorkloads, load, workloadsOf } from './golden-workload.js';
@@ -31,9 +31,49 @@ async function etcdEvents(node, { key, end, from }) {
   return tagged(events.map((event) => ({ ...event, pair: portable(event.pair), previous: portable(event.previous) })));
 }
 
-describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {
+const released = releasesWith('workloads.tar.gz');
+const pinned = existsSync(join(releasesFolder, unreleased)) ? [...released, unreleased] : released;
+
+describe.each(pinned)('each workload of %s', (release) => {
   const { copy, expectedOf, start } = goldenWorkloads(release);
   const names = workloadsOf(release);
+
+  test.each(names)('%s replays from its snapshot with the same results, digests and answers', async (name) => {
+    let calls = [];
+    const { node, expected } = await start(name, copy(name), stoppedTime, (machine) => {
+      calls = recordCalls(machine);
+    });
+    const replayed = calls.filter(({ entry }) => entry.index <= expected.lastIndex);
+    expect(replayed).toMatchObject(expected.calls.filter(({ entry }) => entry.index > expected.snapshotIndex));
+    await expectAnswers(node, expected);
+  });
+
+  test.each(names)("%s has the same answers after today's snapshot and a restart", async (name) => {
+    const golden = copy(name);
+    const first = await start(name, golden, stoppedTime);
+    await first.node.snapshot();
+    await first.node.stop();
+    const { node } = await start(name, golden, stoppedTime);
+    await expectAnswers(node, golden.expected);
+  });
+
+  test.each(
+    names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops', 'keptIds'].includes(name)),
+  )('%s replays from the first entry with the same results and digests', (name) => {
+    const expected = expectedOf(name);
+    const machine = new KvStateMachine();
+    const calls = recordCalls(machine);
+    for (const { method, entry, outcome } of expected.calls) {
+      const call = () => ownerOf(machine, method)[method](structuredClone(entry) as never);
+      if ('rejected' in (outcome as object)) expect(call).toThrow();
+      else call();
+    }
+    expect(calls).toMatchObject(expected.calls);
+  });
+});
+
+describe.each(released)('the workloads of release %s', (release) => {
+  const { copy, start } = goldenWorkloads(release);
 
   async function startRestored(name: string) {
     const golden = copy(name);
@@ -60,16 +100,6 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     expect(types).toEqual(new Set(wanted.types));
   });
 
-  test.each(names)('%s replays from its snapshot with the same results, digests and answers', async (name) => {
-    let calls = [];
-    const { node, expected } = await start(name, copy(name), stoppedTime, (machine) => {
-      calls = recordCalls(machine);
-    });
-    const replayed = calls.filter(({ entry }) => entry.index <= expected.lastIndex);
-    expect(replayed).toMatchObject(expected.calls.filter(({ entry }) => entry.index > expected.snapshotIndex));
-    await expectAnswers(node, expected);
-  });
-
   test('the stopped time also gives the recorded answers on a slow disk', async () => {
     const golden = copy('map');
     const storage = await golden.storage();
@@ -83,30 +113,6 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     const { node } = await start('map', { ...golden, storage: async () => storage }, stoppedTime);
     await expectAnswers(node, golden.expected);
   });
-
-  test.each(names)("%s has the same answers after today's snapshot and a restart", async (name) => {
-    const golden = copy(name);
-    const first = await start(name, golden, stoppedTime);
-    await first.node.snapshot();
-    await first.node.stop();
-    const { node } = await start(name, golden, stoppedTime);
-    await expectAnswers(node, golden.expected);
-  });
-
-  test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops'].includes(name)))(
-    '%s replays from the first entry with the same results and digests',
-    (name) => {
-      const expected = expectedOf(name);
-      const machine = new KvStateMachine();
-      const calls = recordCalls(machine);
-      for (const { method, entry, outcome } of expected.calls) {
-        const call = () => ownerOf(machine, method)[method](structuredClone(entry) as never);
-        if ('rejected' in (outcome as object)) expect(call).toThrow();
-        else call();
-      }
-      expect(calls).toMatchObject(expected.calls);
-    },
-  );
 
   test('a repeated session command gets its first response', async () => {
     const { node, expected } = await start('sessions');

@@ -41,7 +41,8 @@ export function evictionReporterOf(api: QueueApi, report: (error: unknown) => vo
     known = Math.min(known ?? results + ids, results + ids);
     if (results + ids === known || api.kv.clock.now() < quietUntil) return;
     [known, quietUntil] = [results + ids, api.kv.clock.now() + remindAfterMs];
-    const message = `the map is full, so the queue '${api.name}' has lost ${results} results and ${ids} custom ids before the end of their retention. A job whose id is lost can be pushed again. Raise the quota, or shorten the retention`;
+    const lost = `${results} results${ids > 0 ? ` and ${ids} custom ids` : ''}`;
+    const message = `the map is full, so the queue '${api.name}' has lost ${lost} before the end of their retention. Raise the quota, or shorten the retention`;
     report(new RaftError('RAFT_QUOTA_EXCEEDED', message, { details: { evicted } }));
   };
 }

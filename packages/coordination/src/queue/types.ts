@@ -175,7 +175,7 @@ export interface QueueStatus extends QueueCounts {
   readonly paused: boolean;
   readonly limits: QueueLimits;
   readonly retention: QueueRetention;
-  /** How many results and custom job ids a full map has evicted before the end of their retention. Absent if none. */
+  /** How many results a full map has evicted before the end of their retention, and how many custom ids before the map's version 9. Absent if none. */
   readonly evicted?: { readonly results: number; readonly ids: number };
   /** The number of its schedules. */
   readonly schedules: number;

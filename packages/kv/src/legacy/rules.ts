@@ -12,14 +12,15 @@ import { Version3Quota } from './quota.js';
 import { version4Jobs } from './version-4-jobs.js';
 import { version5Jobs } from './version-5-jobs.js';
 import { version6Jobs } from './version-6-jobs.js';
+import { version8Jobs } from './version-8-jobs.js';
 
 const leasesPerWake = 1_000;
 const keysPerWake = 50_000;
 
 export function rulesOf(version: number, parts: QuotaParts): Rules {
   if (version < 4) return earlierRules(parts);
-  if (version >= since.freeStops) return currentRules(parts);
-  return { ...currentRules(parts), jobs: [version4Jobs, version5Jobs, version6Jobs][version - 4]! };
+  if (version >= since.keptIds) return currentRules(parts);
+  return { ...currentRules(parts), jobs: [version4Jobs, version5Jobs, version6Jobs][version - 4] ?? version8Jobs };
 }
 
 /** The rules of application versions 1 to 3. They must never change. */

@@ -1,5 +1,5 @@
 import { backoffOf, type JobRules, type QueueEditor, type QueueHost } from '../recipes/queue/editor.js';
-import { evictResults, nextEntry, retainedShares } from '../recipes/queue/eviction.js';
+import { evictResults, nextEntry } from '../recipes/queue/eviction.js';
 import type { Job } from '../recipes/queue/job-index.js';
 import type { QueueIndex } from '../recipes/queue/queue-index.js';
 import type { Meta } from '../recipes/queue/records.js';
@@ -12,6 +12,7 @@ import {
   plusOne,
   stoppedByCrash,
 } from '../recipes/queue/transitions.js';
+import { retainedShares } from './version-8-jobs.js';
 
 const interruptionsOfSuspect = 10;
 /**

@@ -96,8 +96,8 @@ describe('a snapshot', () => {
 
   test('of another format is rejected with a message that says so', async () => {
     const bytes = await bytesOf(machineWith(['a']).snapshot());
-    bytes[7] = 9;
-    await expect(new KvStateMachine().restore(cut(bytes))).rejects.toThrow('its format version 9 is not supported');
+    bytes[7] = 99;
+    await expect(new KvStateMachine().restore(cut(bytes))).rejects.toThrow('its format version 99 is not supported');
     await expect(new KvStateMachine().restore(cut(Buffer.from('{"a":1,"b":2}')))).rejects.toThrow('not a snapshot');
   });
 

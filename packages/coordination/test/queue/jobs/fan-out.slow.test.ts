@@ -14,7 +14,7 @@ async function fanOut(handler, attempts = 2) {
   const mails = queue(one.kv, 'mails');
   const received = customers.map(() => 0);
   mails.work(({ value }) => after(1_000).then(() => void received[value]++), { concurrency: 500, ...quiet });
-  one.jobs.work((job) => handler(job, mails), quiet);
+  one.jobs.work((job) => handler(job, mails, one.kv), quiet);
   const id = await one.jobs.push('May');
   await after(20_000);
   return { job: await one.jobs.get(id, { includeCompleted: true }), received };
@@ -26,12 +26,17 @@ it("a job uses up an attempt if its handler's pushMany exceeds the quota after p
   expect(Math.max(...received)).toBe(2);
 });
 
-it('a handler that pushes jobs in pages and saves its progress resumes after the map was full, and pushes each job once', async () => {
-  const { job, received } = await fanOut(async (job, mails) => {
-    for (let at = Number(job.lastProgress ?? 0); at < customers.length; at += 500) {
-      await mails.pushMany(customers.slice(at, at + 500), { each: (to) => ({ id: `${job.id}/${to}` }) });
-      await job.progress(at + 500);
+it('a handler that pushes each page together with its position resumes after the map was full, and pushes each job once', async () => {
+  const { job, received } = await fanOut(async (job, mails, kv) => {
+    const key = `newsletters/${job.id}`;
+    async function pushPage(tx) {
+      const at = (await tx.get(key))?.value ?? 0;
+      const page = customers.slice(at, at + 500);
+      for (const customer of page) tx.add(mails.pushStep(customer));
+      tx.set(key, at + page.length, { ttlMs: 30 * 86_400_000 });
+      return page.length > 0;
     }
+    while (await kv.transact(pushPage)) job.signal.throwIfAborted();
   });
   expect([job.state, job.attempt > 1, new Set(received)]).toEqual(['completed', true, new Set([1])]);
 });

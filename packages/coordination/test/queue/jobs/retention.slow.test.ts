@@ -150,66 +150,73 @@ describe.each([
   });
 });
 
-describe.each([{ completed: null }, week])("when another queue's ids fill the map, a queue with %j", (retention) => {
-  async function fullMap(version) {
-    const map = await mapWith(MiB, version);
-    const webhooks = queue(map.kv, 'webhooks');
-    const invoices = queue(map.kv, 'invoices');
-    await webhooks.setRetention(week);
-    await invoices.setRetention(retention);
-    await complete(webhooks, 1_600);
-    expect(await isKept(webhooks, '0')).toBe(false);
-    let events = 0;
-    const arrive = async (count) => {
-      for (let i = 0; i < count; i++) {
-        await webhooks.push(i, { id: `event-${events++}` });
-        await (await webhooks.take()).ack();
-      }
-    };
-    return { map, invoices, arrive };
-  }
+describe.each([{ completed: null }, week])(
+  "when another queue's ids fill a map of version 8, a queue with %j",
+  (retention) => {
+    async function fullMap(version) {
+      const map = await mapWith(MiB, version);
+      const webhooks = queue(map.kv, 'webhooks');
+      const invoices = queue(map.kv, 'invoices');
+      await webhooks.setRetention(week);
+      await invoices.setRetention(retention);
+      await complete(webhooks, 1_600);
+      expect(await isKept(webhooks, '0')).toBe(false);
+      let events = 0;
+      const arrive = async (count) => {
+        for (let i = 0; i < count; i++) {
+          await webhooks.push(i, { id: `event-${events++}` });
+          await (await webhooks.take()).ack();
+        }
+      };
+      return { map, invoices, arrive };
+    }
 
-  it('keeps its latest results, and loses the older ones', async () => {
-    const { invoices, arrive } = await fullMap();
-    await complete(invoices, 20, 1_000);
-    await arrive(10);
-    expect(await invoices.finished('19')).toHaveLength(1_000);
-    expect(await reasonOf(invoices.finished('0'))).toBe('dropped');
-  });
+    it('keeps its latest results, and loses the older ones', async () => {
+      const { invoices, arrive } = await fullMap(8);
+      await complete(invoices, 20, 1_000);
+      await arrive(10);
+      expect(await invoices.finished('19')).toHaveLength(1_000);
+      expect(await reasonOf(invoices.finished('0'))).toBe('dropped');
+    });
 
-  it('loses its latest result at application version 7, and keeps one after the upgrade', async () => {
-    const { map, invoices, arrive } = await fullMap(7);
-    await complete(invoices, 1, 1_000);
-    await arrive(10);
-    expect(await reasonOf(invoices.finished('0'))).toBe('dropped');
-    await map.restart();
-    map.upgrade();
-    await invoices.push(1, { id: 'later' });
-    await (await invoices.take()).ack({ result: 'x'.repeat(1_000) });
-    await arrive(10);
-    expect(await invoices.finished('later')).toHaveLength(1_000);
-  });
-});
+    it('loses its latest result at application version 7, and keeps one after the upgrade', async () => {
+      const { map, invoices, arrive } = await fullMap(7);
+      await complete(invoices, 1, 1_000);
+      await arrive(10);
+      expect(await reasonOf(invoices.finished('0'))).toBe('dropped');
+      await map.restart();
+      Object.assign(map.machine, { version: 8 });
+      map.upgrade();
+      await invoices.push(1, { id: 'later' });
+      await (await invoices.take()).ack({ result: 'x'.repeat(1_000) });
+      await arrive(10);
+      expect(await invoices.finished('later')).toHaveLength(1_000);
+    });
+  },
+);
 
 it.each([
   ['large', 0, async (tenant) => tenant.setRetention(week).then(() => complete(tenant, 1, 12_000))],
   ['tiny', 900_000, async (tenant) => tenant.push(1).then(async () => (await tenant.take()).ack({ result: 1 }))],
-])('%s results of hundreds of queues cost a full map at most an eighth of its custom ids', async (_, length, use) => {
-  const keptIds = async (version) => {
-    const { kv } = await mapWith(4 * MiB, version);
-    const webhooks = queue(kv, 'webhooks');
-    await webhooks.setRetention(week);
-    await complete(webhooks, 2_000);
-    for (const key of 'ab') await kv.set(key, 'x'.repeat(length));
-    for (let i = 0; i < 300; i++) await use(queue(kv, `tenant-${i}`));
-    return (await webhooks.counts()).completed;
-  };
-  const before = await keptIds(7);
-  expect(before).toBeGreaterThan(1_000);
-  expect(await keptIds()).toBeGreaterThan((7 / 8) * before);
-});
+])(
+  '%s results of hundreds of queues cost a map of version 8 at most an eighth of its custom ids',
+  async (_, length, use) => {
+    const keptIds = async (version) => {
+      const { kv } = await mapWith(4 * MiB, version);
+      const webhooks = queue(kv, 'webhooks');
+      await webhooks.setRetention(week);
+      await complete(webhooks, 2_000);
+      for (const key of 'ab') await kv.set(key, 'x'.repeat(length));
+      for (let i = 0; i < 300; i++) await use(queue(kv, `tenant-${i}`));
+      return (await webhooks.counts()).completed;
+    };
+    const before = await keptIds(7);
+    expect(before).toBeGreaterThan(1_000);
+    expect(await keptIds(8)).toBeGreaterThan((7 / 8) * before);
+  },
+);
 
-it('the empty results of dozens of busy queues cost a full map at most an eighth of its custom ids', async () => {
+it('the empty results of dozens of busy queues cost a map of version 8 at most an eighth of its custom ids', async () => {
   const keptIds = async (version) => {
     const { kv } = await mapWith(2 * MiB, version);
     for (const tenant of Array.from({ length: 30 }, (_, i) => queue(kv, `tenant-${i}`))) {
@@ -224,11 +231,11 @@ it('the empty results of dozens of busy queues cost a full map at most an eighth
   const before = await keptIds(7);
   expect(before).toBeLessThan(2_800);
   // The share is checked before each eviction, so it can be off by a record.
-  expect(await keptIds()).toBeGreaterThan((7 / 8) * before - 2);
+  expect(await keptIds(8)).toBeGreaterThan((7 / 8) * before - 2);
 });
 
-it("a queue keeps its latest result when other queues' ids exceed the shared budget of a nearly empty map", async () => {
-  const { kv } = await mapWith(16 * MiB);
+it("at version 8, a queue keeps its latest result when other queues' ids exceed the shared budget of a nearly empty map", async () => {
+  const { kv } = await mapWith(16 * MiB, 8);
   const calls = queue(kv, 'calls');
   await complete(calls, 1, 1_000);
   for (const name of 'abcd') await complete(queue(kv, name), 1_000);
@@ -236,8 +243,8 @@ it("a queue keeps its latest result when other queues' ids exceed the shared bud
   expect(await calls.finished('0')).toHaveLength(1_000);
 });
 
-it('queues whose retention fills the map lose their custom ids, while a larger queue without a retention keeps its ids', async () => {
-  const { kv } = await mapWith(MiB);
+it('at version 8, queues whose retention fills the map lose their custom ids, while a larger queue without a retention keeps its ids', async () => {
+  const { kv } = await mapWith(MiB, 8);
   const payments = queue(kv, 'payments');
   await complete(payments, 70);
   await kv.set('data', 'x'.repeat(700_000));

@@ -24,7 +24,7 @@ export class Queues {
   #lapses: Lapse[] | null = null;
   readonly #timers = new Sorted<{ readonly queue: QueueIndex; readonly time: number }>();
   /**
-   * Three rankings of the queues, largest first, from which `eviction.ts` chooses the queue that loses a job result.
+   * Three rankings of the queues, largest first, from which eviction chooses the queue that loses a job result.
    * `byResults` measures all stored results. `byExpendable` measures those that can be evicted without losing a custom
    * job id. `byUnretained` is like `byResults`, but omits queues that have a retention rule for completed jobs.
    */
