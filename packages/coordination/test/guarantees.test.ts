@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { counter, cron, elect, lock, nodeCronCoordinator, queue, rateLimit, semaphore } from '../src/index.ts';
+import { instanceKv } from './support/calendar.ts';
 
 describe.each([
   ['a lock', (kv, options) => lock(kv, 'it', options)],
@@ -162,7 +163,7 @@ describe('cron', () => {
   it('runs each tick only once, even if a slow instance tries to claim the tick after another has finished running it', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
-    const slow = cluster.kv();
+    const slow = instanceKv(cluster);
     const ticks = [];
     slow.grant = (options) => after(300).then(() => kv.grant(options));
     const jobs = [kv, slow].map((one) => cron(one, 'job', everySecond, ({ tick }) => ticks.push(+tick)));

@@ -146,8 +146,7 @@ describe('a graceful stop', () => {
       const log = [];
       const done = handlers[kind](cluster.old, async (signal) => {
         log.push('started');
-        await aborted(signal);
-        await after(4_000);
+        await Promise.all([aborted(signal), after(4_000)]);
         log.push('finished');
       });
       await until(() => log.length > 0);

@@ -1,12 +1,5 @@
 /** The decorators for methods that the cluster calls. */
-import {
-  type CronOptions,
-  cron,
-  type QueueOptions,
-  type QueueWorker,
-  queue,
-  type WorkOptions,
-} from '@raft/coordination';
+import { type CronOptions, cron, type QueueOptions, queue, type WorkOptions } from '@raft/coordination';
 import type { Kv } from './connection.js';
 
 /** `concurrency` and `onError` are those of `work`, and the others those of `queue`. */
@@ -14,13 +7,16 @@ export type RaftWorkerOptions = WorkOptions<unknown> & Pick<QueueOptions, 'ackWi
 
 type Method = (argument: unknown) => unknown;
 
+/** Takes no more work, and resolves when the running work has ended. */
+export type StopHandler = (drainMs: number) => Promise<void>;
+
 export interface Handler {
   readonly method: string | symbol;
   /** The option of the module that turns it off. */
   readonly kind: 'cron' | 'workers';
   /** For messages. */
   readonly description: string;
-  start(kv: Kv, method: Method, onError: (error: unknown) => void): Pick<QueueWorker, 'stop'>;
+  start(kv: Kv, method: Method, onError: (error: unknown) => void): StopHandler;
 }
 
 const handlersByPrototype = new WeakMap<object, Handler[]>();
@@ -49,14 +45,17 @@ function handler(decorator: string, description: string, start: Handler['start']
   };
 }
 
-/** Calls the method with a `CronContext` at each tick, on one of the instances. The name identifies the schedule across deploys. */
+/**
+ * Calls the method with a `CronContext` at each tick, on one of the instances. The name identifies the schedule across
+ * deploys. Times are in UTC, unless you give `timeZone`.
+ */
 export function RaftCron(name: string, expression: string, options: CronOptions = {}): MethodDecorator {
   if (typeof expression !== 'string') {
     throw new TypeError("@RaftCron needs a name first: @RaftCron('report', '0 7 * * *')");
   }
   return handler('RaftCron', `cron job '${name}'`, (kv, method, onError) => {
     const job = cron(kv, name, expression, method, { ...options, onError: options.onError ?? onError });
-    return { stop: () => job.stop() };
+    return (drainMs) => job.stop({ timeoutMs: drainMs });
   });
 }
 
@@ -67,7 +66,9 @@ export function RaftWorker(name: string, options: RaftWorkerOptions = {}): Metho
     ...(ackWithinMs !== undefined && { ackWithinMs }),
     ...(keepResultsMs !== undefined && { keepResultsMs }),
   };
-  return handler('RaftWorker', `queue '${name}'`, (kv, method, onError) =>
-    queue(kv, name, ofQueue).work(method, { ...working, onError: working.onError ?? onError }),
-  );
+  return handler('RaftWorker', `queue '${name}'`, (kv, method, onError) => {
+    const worker = queue(kv, name, ofQueue).work(method, { ...working, onError: working.onError ?? onError });
+    // The worker's own timeout would leave its jobs to expire. The stop of the cluster aborts them too, and gives them back.
+    return () => worker.stop({ timeoutMs: 2 ** 31 - 1 });
+  });
 }

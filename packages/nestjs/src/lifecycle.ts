@@ -1,10 +1,10 @@
 import { clearTimeout as clearRealTimeout, setTimeout as setRealTimeout } from 'node:timers';
 import { Logger } from '@nestjs/common';
 import type { DiscoveryService } from '@nestjs/core';
-import type { Job, QueueWorker } from '@raft/coordination';
+import type { Job } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import type { Connection } from './connection.js';
-import { handlersOf } from './handlers.js';
+import { handlersOf, type StopHandler } from './handlers.js';
 import { connections, owners } from './lock.js';
 import { lastOf } from './observables.js';
 
@@ -15,7 +15,7 @@ const isSingleton = (wrapper: Wrapper): boolean => wrapper.isDependencyTreeStati
 /** Starts the decorated methods with the application, and stops them and the member with it. */
 export class Lifecycle {
   readonly #logger = new Logger('Raft');
-  readonly #running: Pick<QueueWorker, 'stop'>[] = [];
+  readonly #running: StopHandler[] = [];
   #isPastDrain = false;
   readonly #connection: Connection;
   readonly #discovery: DiscoveryService;
@@ -55,11 +55,10 @@ export class Lifecycle {
   /** The HTTP server closes later, and its requests can still use the map. */
   async stopHandlers(): Promise<void> {
     this.#connection.isShuttingDown = true;
-    // The worker's own timeout would leave its jobs to expire. The stop of the cluster aborts them too, and gives them back.
-    const stopped = Promise.allSettled(this.#running.splice(0).map((one) => one.stop({ timeoutMs: 2 ** 31 - 1 })));
+    const { drainMs } = this.#connection.handlers;
+    const stopped = Promise.allSettled(this.#running.splice(0).map((stop) => stop(drainMs)));
     await new Promise<void>((resolve) => {
       // The real timer ends the wait even if a test has faked the global one, and does not advance it.
-      const { drainMs } = this.#connection.handlers;
       const timer = setTimeout(resolve, drainMs);
       const realTimer = setRealTimeout(resolve, drainMs);
       void stopped.then(() => {

@@ -36,7 +36,7 @@ function kvOf(instance: object): Kv {
 
 /**
  * Runs each call of the method under a lock of the cluster, so the method returns a promise. `name` may be a function of the
- * method's arguments. Not reentrant.
+ * method's arguments. Not reentrant. Like `withLock`, it rejects if the lock may have been lost while the method ran.
  */
 export function RaftLock(name: string | ((...args: never[]) => string), options: LockOptions = {}): MethodDecorator {
   return (prototype, _, descriptor: PropertyDescriptor) => {

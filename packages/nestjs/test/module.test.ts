@@ -184,7 +184,7 @@ it('refuses to start with what it would otherwise ignore', async () => {
 });
 
 it('starts, and logs each handler that never runs because its factory provider is not a singleton', async () => {
-  const { kv } = await testCluster();
+  const cluster = await testCluster();
   class Reports {
     run() {}
   }
@@ -193,7 +193,11 @@ it('starts, and logs each handler that never runs because its factory provider i
   const errorsWith = async (provider, others = [], options = {}) => {
     const errors = [];
     const providers = [{ provide: Reports, useFactory, ...provider }, ...others];
-    await start({ kv, ...options }, { providers }, { log() {}, warn() {}, error: (text) => errors.push(text) });
+    await start(
+      { kv: cluster.addProcess().kv, ...options },
+      { providers },
+      { log() {}, warn() {}, error: (text) => errors.push(text) },
+    );
     return errors.map((text) => text.split(',')[0]);
   };
   const both = ["Reports never handles the cron job 'daily'", "Reports never handles the queue 'q'"];
@@ -277,4 +281,48 @@ it.each([
   await cluster.advance(3_600_000);
   expect(calls).toEqual(expected);
   expect(await lastValueFrom(await app.get(Work).locked())).toBeNull();
+});
+
+it('lets a cron run finish undisturbed within drainMs', async () => {
+  const cluster = await testCluster();
+  const aborted = [];
+  class Work {
+    async tick({ signal }) {
+      await new Promise((resolve) => cluster.kv.clock.setTimer(resolve, 8_000));
+      aborted.push(signal.aborted);
+    }
+  }
+  decorate(Work, 'tick', RaftCron('minutely', '* * * * *'));
+  const app = await start({ kv: cluster.kv }, { providers: [Work] });
+  await cluster.advance(60_100);
+  const closed = app.close();
+  await expect.poll(() => app.get(RaftHealthIndicator).check()).toMatchObject({ raft: { status: 'down' } });
+  await cluster.advance(9_000);
+  await closed;
+  expect(aborted).toEqual([false]);
+});
+
+it.each([
+  [[RaftCron('a', '@daily'), RaftCron('a', '@hourly')], "already runs a cron job named 'a'"],
+  [[RaftCron('a', '*/90 * * * *')], 'would run at other times'],
+])('fails to start with cron jobs that would not run as written (%#)', async (decorators, message) => {
+  const { kv } = await testCluster();
+  class Work {
+    tick() {}
+  }
+  decorate(Work, 'tick', ...decorators);
+  await expect(start({ kv }, { providers: [Work] })).rejects.toThrow(message);
+});
+
+it('rejects the call of a locked method that has lost its lock', async () => {
+  const cluster = await testCluster();
+  class Work {
+    async run() {
+      await cluster.kv.deleteAll({ prefix: '_coordination/lock/name/' });
+      await cluster.advance(100);
+    }
+  }
+  decorate(Work, 'run', RaftLock('name'));
+  const app = await start({ kv: cluster.kv }, { providers: [Work] });
+  await expect(app.get(Work).run()).rejects.toMatchObject({ code: 'RAFT_LEASE_EXPIRED', indeterminate: true });
 });

@@ -1,6 +1,7 @@
 import { invalidArgument } from '@raft/core/internal';
 import { type CronFields, CronTicks, type KvScheduleRule } from '@raft/kv/internal';
 import { parseExpression } from './expression.js';
+import { expressionProblem, isAmbiguousZone } from './misleading.js';
 import { Zone } from './zone.js';
 
 const help = "give five fields from minute to weekday, such as '30 3 * * *', or six with the second first";
@@ -83,7 +84,18 @@ export class Schedule {
   }
 }
 
+/** The schedule for a new call, which must not be misleading. A stored one keeps the meaning that it has always had. */
+export function checkedSchedule(expression: string, timeZone: string, seed: string, now: number): Schedule {
+  const schedule = new Schedule(expression, timeZone, seed, now);
+  if (isAmbiguousZone(timeZone)) {
+    throw invalidArgument(`'${timeZone}' can mean several time zones: use a name such as 'Europe/London' or 'UTC'`);
+  }
+  const problem = expressionProblem(expression, seed);
+  if (problem === undefined) return schedule;
+  throw invalidArgument(`the cron expression '${expression}' would run at other times than it says: ${problem}`);
+}
+
 /** A cron expression as the map stores it for a queue's schedule. */
 export function scheduleRuleOf(id: string, expression: string, timeZone: string, now: number): KvScheduleRule {
-  return new Schedule(expression, timeZone, id, now).toRule(now);
+  return checkedSchedule(expression, timeZone, id, now).toRule(now);
 }

@@ -23,7 +23,7 @@ const monthNames = [
   'november',
   'december',
 ];
-const units = ['a second', 'a minute', 'an hour', 'a day of the month', 'a month', 'a weekday'] as const;
+export const units = ['a second', 'a minute', 'an hour', 'a day of the month', 'a month', 'a weekday'] as const;
 const namesByUnit: Partial<Record<(typeof units)[number], readonly string[]>> = {
   'a month': monthNames,
   'a weekday': weekdayNames,

@@ -12,7 +12,7 @@ import { Scope } from '../waiting.js';
 import type { Claim } from './planner.js';
 import { messageOf } from './reporter.js';
 import { perform } from './run.js';
-import type { Setup } from './setup.js';
+import type { Setup, Stop } from './setup.js';
 import { iso, type Step, type Stored } from './stored.js';
 import type { CronContext, CronRun, CronSteps } from './types.js';
 
@@ -33,7 +33,7 @@ export async function claimAndRun(
   job: (context: CronContext) => unknown,
   stored: Stored,
   claim: Claim,
-  stopping: AbortSignal,
+  { stopping, aborting }: Stop,
 ): Promise<void> {
   const { kv, prefix, ttlMs } = setup;
   const grant = (call?: ApplyOptions) => kv.grant({ ttlMs, renew: true, ...call });
@@ -41,6 +41,7 @@ export async function claimAndRun(
   try {
     using _running = lease.inUse();
     stopping.throwIfAborted();
+    lease.ignoreStop();
     const start = async (call?: ApplyOptions) => {
       const run = runOf(setup, claim);
       const running = { ...stored.set('running', run.instance), lease: lease.id };
@@ -50,9 +51,8 @@ export async function claimAndRun(
     // The transaction gets no signal, so `stop` cannot abort it: a tick that is claimed must run.
     const { run, ok, index } = await despiteOverload(kv, start, urgent, patienceFor(setup, claim, stopping));
     if (!ok) return;
-    // Skip this check during a graceful stop, which aborts the lease's signal but keeps the lease until the run ends.
-    if (!kv.holdings.isGraceful || kv.holdings.hasEnded) lease.signal.throwIfAborted();
-    const outcome = await perform(setup, job, claim, run, { stopping, leased: lease.signal });
+    lease.signal.throwIfAborted();
+    const outcome = await perform(setup, job, claim, run, { aborting, leased: lease.signal });
     const record = {
       if: [{ key: `${prefix}last`, version: index }],
       then: [...end(stored, { ...run, ...outcome, finishedAt: iso(kv.clock.wallNow()) }), stored.delete('running')],

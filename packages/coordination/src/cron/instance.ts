@@ -5,7 +5,7 @@ import { nextEvent, Scope, sleep } from '../waiting.js';
 import { claimAndRun, claimWithSteps } from './claims.js';
 import { toleranceMs } from './gaps.js';
 import { type Plan, Planner } from './planner.js';
-import { inFuture } from './problems.js';
+import { inFuture, interrupted } from './problems.js';
 import { mayAwait } from './run.js';
 import type { Setup } from './setup.js';
 import { Stored } from './stored.js';
@@ -20,9 +20,12 @@ const objectionMs = 1_000;
 export class Instance {
   readonly #planner: Planner;
   readonly #stopping: Scope;
+  readonly #aborting: Scope;
   readonly #done: Promise<void>;
   /** The backoff before this instance questions the stored tick again, after another instance has confirmed it. */
   #objection = { at: 0, pauseMs: 0 };
+  /** The version of the key `last` when its run was reported as interrupted. */
+  #reportedRun: number | undefined;
   readonly #setup: Setup;
   readonly #job: ((context: CronContext) => unknown) | CronSteps;
 
@@ -31,7 +34,12 @@ export class Instance {
     this.#job = job;
     this.#planner = new Planner(setup);
     this.#stopping = new Scope(setup.kv.holdings.stopping);
-    this.#done = this.#loop(this.#stopping.signal).finally(() => this.#stopping[Symbol.dispose]());
+    this.#aborting = new Scope(setup.kv.holdings.abortingRuns);
+    this.#done = this.#loop(this.#stopping.signal).finally(() => {
+      this.#stopping[Symbol.dispose]();
+      this.#aborting[Symbol.dispose]();
+      this.#aborting.abort(null);
+    });
   }
 
   nextTick(): number {
@@ -39,8 +47,11 @@ export class Instance {
     return Math.max(schedule.after(kv.clock.wallNow()), this.#planner.standsUntil);
   }
 
-  async stop(): Promise<void> {
-    this.#stopping.abort(new RaftError('RAFT_STOPPED', 'the cron job was stopped'));
+  async stop(timeoutMs: number): Promise<void> {
+    const reason = new RaftError('RAFT_STOPPED', 'the cron job was stopped');
+    this.#stopping.abort(reason);
+    if (timeoutMs === 0) this.#aborting.abort(reason);
+    void sleep(this.#setup.kv.clock, timeoutMs, this.#aborting.signal).then(() => this.#aborting.abort(reason));
     if (mayAwait(this.#setup)) await this.#done;
   }
 
@@ -73,10 +84,11 @@ export class Instance {
     const now = kv.clock.wallNow();
     const plan = await this.#planner.plan(stored, now, { ...read, restoredRevision });
     signal.throwIfAborted();
+    this.#reportInterruption(stored, restoredRevision);
     switch (plan.kind) {
       case 'claim':
-        if (typeof job === 'function') return claimAndRun(setup, job, stored, plan, signal);
-        return claimWithSteps(setup, job, stored, plan, signal);
+        if (typeof job !== 'function') return claimWithSteps(setup, job, stored, plan, signal);
+        return claimAndRun(setup, job, stored, plan, { stopping: signal, aborting: this.#aborting.signal });
       case 'write': {
         const txn = { if: stored.unchanged(), then: plan.steps };
         const { ok } = await despiteOverload(kv, (call) => kv.txn(txn, call), { ...urgent, signal });
@@ -91,6 +103,16 @@ export class Instance {
       case 'wait':
         return this.#wait(revision, now, plan.until, signal);
     }
+  }
+
+  /** A process that is killed during a run cannot report that itself. */
+  #reportInterruption(stored: Stored, restoredRevision: number): void {
+    const run = stored.run('last');
+    const version = stored.entries.last?.version ?? 0;
+    // A run that was in progress at a backup has most likely ended afterwards.
+    if (run?.state !== 'interrupted' || version === this.#reportedRun || version < restoredRevision) return;
+    this.#reportedRun = version;
+    this.#setup.reporter.report(interrupted(run));
   }
 
   /**

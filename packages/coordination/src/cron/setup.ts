@@ -3,6 +3,14 @@ import type { Kv } from '../keys.js';
 import type { Reporter } from './reporter.js';
 import type { CronOptions } from './types.js';
 
+/** The two steps in which an instance stops. */
+export interface Stop {
+  /** No more ticks are claimed. */
+  readonly stopping: AbortSignal;
+  /** The time for a run to finish is over. */
+  readonly aborting: AbortSignal;
+}
+
 /** The checked arguments of one call of `cron`. */
 export interface Setup extends Required<Pick<CronOptions, 'missed' | 'graceMs' | 'ttlMs'>> {
   readonly kv: Kv;

@@ -7,8 +7,8 @@ export interface CronOptions {
   /**
    * What happens to ticks that passed while no instance could run them, or while the previous run was still going.
    *
-   * - `skip`: only the latest runs, and only if it is at most `graceMs` late. Default.
-   * - `once`: only the latest runs, however late.
+   * - `skip`: only the latest runs, and only if it is at most `graceMs` late. Default if you give `graceMs`.
+   * - `once`: only the latest runs, however late. Default otherwise.
    * - `all`: each runs, in order.
    */
   readonly missed?: 'skip' | 'once' | 'all';
@@ -25,8 +25,8 @@ export interface CronOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * Gets what the job throws, errors of the cluster, and whatever blocks the schedule. The schedule continues. Default:
-   * a process warning.
+   * Gets what the job throws, runs that were broken off, errors of the cluster, and whatever blocks the schedule. The
+   * schedule continues. Default: a process warning.
    */
   readonly onError?: (error: unknown) => void;
 }
@@ -37,7 +37,8 @@ export interface CronContext {
   /** A fencing token: greater than that of every earlier run. */
   readonly token: number;
   /**
-   * Aborts when `stop` is called or the node stops, after `timeoutMs`, or when another instance may start the next run.
+   * Aborts when a stop has waited long enough, after `timeoutMs`, or when another instance may start the next run. If a job
+   * has taken the signal and returns after the abort, its run counts as broken off.
    */
   readonly signal: AbortSignal;
 }
@@ -116,8 +117,8 @@ export interface CronJob extends CronControls, AsyncDisposable {
   /** The next scheduled time that has not run already. */
   nextTick(): Date;
   /**
-   * Stops taking part, aborts the signal of a run on this instance, and waits for it unless that run is the caller.
-   * Stopping the node also ends the job.
+   * Stops taking part, and waits for a run on this instance unless that run is the caller. After `timeoutMs` (default
+   * 2 500) it aborts the run's signal, and goes on waiting. Stopping the node also ends the job.
    */
-  stop(): Promise<void>;
+  stop(options?: { readonly timeoutMs?: number }): Promise<void>;
 }

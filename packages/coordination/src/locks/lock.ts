@@ -1,4 +1,5 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
+import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
 import { checkKv, defaultTtlMs } from '../options.js';
@@ -28,8 +29,8 @@ export async function lock(kv: Kv, name: string, options: LockOptions = {}): Pro
 
 /**
  * Runs `fn` under a lock, and releases the lock when it has returned or thrown. A stop of the node aborts `held.signal`
- * and waits for `fn`. The result is that of `fn`, even if the lock was lost meanwhile: `fn` must follow the signal, or
- * use the guard.
+ * and waits for `fn`. If the lock may have been lost before `fn` returned, it rejects with `RAFT_LEASE_EXPIRED`, as
+ * `indeterminate`. That undoes nothing: `fn` must follow the signal, or use the guard.
  *
  * @example
  * ```ts
@@ -56,7 +57,10 @@ export async function withLock<T>(
   const held = await acquire(kv, lineOf(prefixOf('lock', name), call), call, `the lock '${name}' was not acquired`);
   try {
     using _running = held.inUse();
-    return await fn(held);
+    const result = await fn(held);
+    if (!held.mayBeLost()) return result;
+    const message = `the lock '${name}' may have been lost while its function ran, so another holder may have run beside it. Check what the function has changed`;
+    throw new RaftError('RAFT_LEASE_EXPIRED', message, { cause: held.signal.reason, indeterminate: true });
   } finally {
     // A failed release must not hide the result of `fn`. The lock then expires.
     await held.release().catch(() => {});

@@ -112,7 +112,10 @@ export interface Job<T> {
 
 /** A job as a handler of `work` gets it. */
 export interface RunningJob<T> extends Job<T> {
-  /** Aborts when the job is cancelled, removed or out of time, when its claim may be lost, and at a shutdown. */
+  /**
+   * Aborts when the job is cancelled, removed or out of time, when its claim may be lost, and halfway through a shutdown.
+   * If a handler has taken the signal and returns after the abort, the job runs again, unless the handler has called `ack`.
+   */
   readonly signal: AbortSignal;
 }
 

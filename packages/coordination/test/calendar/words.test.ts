@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { collectWarnings } from '../../../../tooling/vitest/option-warnings.ts';
 import { parseExpression } from '../../src/calendar/expression.ts';
 
 const nameOf = (unit, date) => new Date(date).toLocaleString('en', { [unit]: 'long', timeZone: 'UTC' });
@@ -41,25 +40,4 @@ it('any other word is rejected by its name, in any field, case, list and range',
     expect(() => parse(field, form.replaceAll('_', word))).toThrow(`'${word}' is not a`);
   });
   fc.assert(property, { numRuns: 1_000 });
-});
-
-it("an expression in AWS's form keeps its meaning, and causes one warning", () => {
-  const warnings = collectWarnings();
-  for (const expression of ['0 12 * * ? *', '0 12 * * ? *', '0 12 ? * 2 *', '0 0 12 ? * MON', '0 12 * * ?']) {
-    expect(parseExpression(expression, 'job')).toEqual(parseExpression(expression.replace('?', '*'), 'job'));
-  }
-  expect(warnings).toEqual([
-    "the cron expression '0 12 * * ? *' has ? as its month",
-    "the cron expression '0 12 ? * 2 *' has ? as its hour",
-  ]);
-});
-
-it('schedules that share an expression with H cause one warning together', () => {
-  const warnings = collectWarnings();
-  for (const tenant of ['a', 'b', 'c']) parseExpression('0 H 3 * ? *', tenant);
-  expect(warnings).toHaveLength(1);
-});
-
-it('*/1 as the day of the month matches every day, beside a weekday', () => {
-  expect(parseExpression('0 9 */1 * MON', 'job').days).toHaveLength(31);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { after, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { cron, cronSchedule, listSchedules, queue } from '../../src/index.ts';
-import { alone, keyOf, Machine, short } from '../support/calendar.ts';
+import { alone, instanceKv, keyOf, Machine, short } from '../support/calendar.ts';
 
 const everySecond = '* * * * * *';
 const forever = () => new Promise(() => {});
@@ -29,11 +29,13 @@ describe('a job', () => {
 
   it('that hangs is reported by its instance and by the others', async () => {
     await using cluster = await alone();
-    const kv = cluster.kv();
     const errors = [];
     const started = vi.fn(forever);
     const start = (id) =>
-      cron(kv, 'job', everySecond, started, { ttlMs: 2_000, onError: (e) => errors.push([id, e.message]) });
+      cron(instanceKv(cluster), 'job', everySecond, started, {
+        ttlMs: 2_000,
+        onError: (e) => errors.push([id, e.message]),
+      });
     for (const id of [1, 2]) start(id);
     await after(8_000);
     const message = expect.stringMatching(/has not ended, and holds up .* timeoutMs/);
@@ -172,7 +174,10 @@ describe('a schedule', () => {
     expect(name).toBe('job');
     expect(Math.floor(overdueMs / 60_000)).toBe(150);
     expect(short(nextTicks[4])).toBe('01-01T08:00');
-    const jobs = [await machine.start('@hourly'), await machine.start('@hourly')];
+    const jobs = [
+      await machine.start('@hourly', { missed: 'skip' }),
+      await machine.start('@hourly', { missed: 'skip' }),
+    ];
     const schedule = cronSchedule(machine.kv, 'job');
     expect(await schedule.status()).toMatchObject({ overdueMs: 0, missedTicks: 3, runs: 0 });
     await machine.set('01-01T05:00');

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { cron } from '../../src/index.ts';
+import { instanceKv } from '../support/calendar.ts';
 
 const everySecond = '* * * * * *';
 const steps = (ticks) => ticks.slice(1).map((tick, i) => (tick - ticks[i]) / 1_000);
@@ -40,7 +41,13 @@ describe('cron', () => {
       await using cluster = await KvCluster.start(['a']);
       const ticks = [];
       const start = () =>
-        cron(cluster.kv(), 'job', '*/2 * * * * *', ({ tick }) => ticks.push(+tick), { missed, graceMs: 500 });
+        cron(
+          cluster.kv(),
+          'job',
+          '*/2 * * * * *',
+          ({ tick }) => ticks.push(+tick),
+          missed === 'skip' ? { graceMs: 500 } : { missed },
+        );
       const first = start();
       await until(() => ticks.length === 1);
       await first.stop();
@@ -60,7 +67,7 @@ describe('cron', () => {
       onError() {},
     });
     await until(() => runs.length === 1);
-    await using yearly = cron(cluster.kv(other), 'job', '@yearly', () => {});
+    await using yearly = cron(instanceKv(cluster, other), 'job', '@yearly', () => {});
     const next = cron(cluster.kv(other), 'job', everySecond, (run) => runs.push(run));
     await after(3_000);
     await next.stop();

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { cron } from '../../src/index.ts';
-import { alone } from '../support/calendar.ts';
+import { alone, instanceKv } from '../support/calendar.ts';
 import { everyMinute, failure, ttlsOf } from '../support/helpers.ts';
 
 const toFullMinute = () => after(60_000 - (clock.wallNow() % 60_000));
@@ -26,8 +26,10 @@ describe('cron', () => {
   }
 
   it.each([
-    [30_000, {}, [1, 4, 5]],
-    [30_001, {}, [1, 5]],
+    [30_000, { missed: 'skip' }, [1, 4, 5]],
+    [30_001, { missed: 'skip' }, [1, 5]],
+    [5_001, { graceMs: 5_000 }, [1, 5]],
+    [59_000, {}, [1, 4, 5]],
     [59_000, { missed: 'once' }, [1, 4, 5]],
     [0, { missed: 'all' }, [1, 2, 3, 4, 5]],
   ])(
@@ -68,7 +70,7 @@ describe('cron', () => {
     expect(await nextTick('H H H * * *')).toBe(await nextTick('H H H * * *'));
   });
 
-  it('on stop() aborts the current run, waits for the run to end, and records its failure without calling onError', async () => {
+  it('on stop() aborts the current run, waits for the run to end, and records and reports its failure', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     const onError = vi.fn();
@@ -92,7 +94,7 @@ describe('cron', () => {
     });
     expect(instance).toEqual(expect.stringContaining(`:${process.pid}`));
     expect(await ttlsOf(kv)).toEqual([]);
-    expect(onError.mock.calls).toEqual([]);
+    expect(onError.mock.calls).toEqual([['x'.repeat(2_000)]]);
   });
 
   it('does not let a run that has lost its lease end the next run or overwrite its record', async () => {
@@ -100,7 +102,9 @@ describe('cron', () => {
     const kv = cluster.kv();
     const finishes = [];
     const jobs = [1, 2].map(() =>
-      cron(kv, 'it', '* * * * * *', () => new Promise((resolve) => finishes.push(resolve))),
+      cron(instanceKv(cluster), 'it', '* * * * * *', () => new Promise((resolve) => finishes.push(resolve)), {
+        onError() {},
+      }),
     );
     await until(() => finishes.length === 1);
     await kv.revoke((await kv.get('_coordination/cron/it/running')).lease);

@@ -8,6 +8,13 @@ import { cron } from '../../src/index.ts';
 export const alone = () =>
   KvCluster.start(['a'], { heartbeatIntervalMs: 10_000, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 100_000 });
 
+/** A client of the node `id` that counts as an instance of its own, as that of another process does. */
+export function instanceKv(cluster, id = 'a', ownClock = clock) {
+  const node = cluster.connection(id);
+  const methods = ['apply', 'applyMany', 'read', 'watch'].map((name) => [name, (...args) => node[name](...args)]);
+  return new KvClient(Object.fromEntries(methods), { clock: ownClock });
+}
+
 export const keyOf = (part) => `_coordination/cron/job/${part}`;
 
 /**
@@ -19,10 +26,12 @@ export class Machine {
   readonly tokens = [];
   readonly errors = [];
   readonly kv;
+  readonly #cluster;
   #offsetMs = 0;
   readonly #waits = new Set();
 
   constructor(cluster, date) {
+    this.#cluster = cluster;
     this.#setDate(date);
     const setTimer = (callback, delayMs) => {
       const cancel = () => void (this.#waits.delete(fire) && timer.cancel());
@@ -36,7 +45,7 @@ export class Machine {
   }
 
   async start(expression, options = {}, job = this.#record) {
-    const started = cron(this.kv, 'job', expression, job, {
+    const started = cron(instanceKv(this.#cluster, 'a', this.kv.clock), 'job', expression, job, {
       onError: (error) => this.errors.push(error.message),
       ...options,
     });

@@ -27,6 +27,8 @@ export interface KvRenewedLease extends KvLease {
    * @internal Marks a handler that runs under this lease: a stop waits for it, and does not revoke the lease meanwhile.
    */
   inUse(): Disposable;
+  /** @internal From now on, the start of a stop does not abort `signal`. The holder has another signal for that. */
+  ignoreStop(): void;
 }
 
 /** @internal A renewed lease as a recipe gets it. */
@@ -36,6 +38,8 @@ export interface OwnLease extends KvRenewedLease {
    * creating that `AbortSignal`.
    */
   onEnd(listener: () => void): void;
+  /** Whether it may have expired before it was revoked. Unlike with `isHeld`, the start of a stop does not count. */
+  mayBeLost(): boolean;
 }
 
 export interface LeaseClient {
@@ -96,6 +100,8 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
   let onEnd = (): void => {};
   let forget = (): void => {};
   let isRevoking = false;
+  let isLost = false;
+  let ignoresStop = false;
 
   const tell = (why: string, cause?: unknown): void => {
     if (ending !== undefined) return;
@@ -105,6 +111,7 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
   };
 
   const lost = (why: string, cause?: unknown): void => {
+    isLost ||= !isRevoking;
     renewal.stop();
     forget();
     tell(why, cause);
@@ -115,9 +122,12 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
     return ending === undefined;
   };
 
+  const mayBeLost = (): boolean => isLost || (!isRevoking && renewal.trustedMs() <= 0);
+
   const revoke = async (options?: CallOptions, surplus?: unknown): Promise<void> => {
     const call = rules.revoke.check(options, surplus);
     const leftMs = Math.max(leastRevokeMs, Math.floor(renewal.trustedMs() + ttlMs * (1 - trustedShare)));
+    isLost = mayBeLost();
     isRevoking = true;
     renewal.stop();
     tell('was revoked');
@@ -134,8 +144,10 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
   };
 
   const holding: Holding = {
-    interrupt: (reason) =>
-      tell('ends because its process is stopping. Finish the work that it protects, and release it', reason),
+    interrupt: (reason) => {
+      if (ignoresStop) return;
+      tell('ends because its process is stopping. Finish the work that it protects, and release it', reason);
+    },
     isUnused: () => isRevoking,
     release: (timeoutMs) => revoke({ timeoutMs }),
     abandon: (reason) => lost(`cannot be renewed (${reason.code}). Stop the work that it protects`, reason),
@@ -156,7 +168,11 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
     onEnd(listener) {
       onEnd = listener;
     },
+    ignoreStop() {
+      ignoresStop = true;
+    },
     isHeld,
+    mayBeLost,
     inUse,
     revoke,
     [Symbol.asyncDispose]: () => revoke(),

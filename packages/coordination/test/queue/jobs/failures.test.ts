@@ -93,7 +93,7 @@ describe('a job is not penalized', () => {
   it('in an outage that is longer than its claim', { tags: ['variant'] }, async () => {
     await using cluster = await KvCluster.start();
     const jobs = queue(cluster.kv('a'), 'q', { attempts: 1, ackWithinMs: 4_000 });
-    await using _ = jobs.work((job) => after(20_000).then(() => job.signal.aborted), quiet);
+    await using _ = jobs.work((job) => after(20_000).then(() => job.ack({ result: job.signal.aborted })), quiet);
     const id = await jobs.push(1);
     await after(100);
     await Promise.all(['b', 'c'].map((member) => cluster.crash(member)));

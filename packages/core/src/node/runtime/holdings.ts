@@ -43,6 +43,7 @@ function isOverloaded(outcome: PromiseSettledResult<unknown>): boolean {
  */
 export class Holdings {
   readonly #stopping = new AbortController();
+  readonly #abortingRuns = new AbortController();
   readonly #holdings = new Set<Holding>();
   readonly #tasks = new Set<{ readonly holding: Holding | undefined }>();
   #onChange: (() => void) | undefined;
@@ -52,6 +53,14 @@ export class Holdings {
   /** Aborts with `RAFT_STOPPED` when a stop begins, or the node fails. No new work is taken from then on. */
   get stopping(): AbortSignal {
     return this.#stopping.signal;
+  }
+
+  /**
+   * Aborts halfway through a graceful stop, and when the node ends. Jobs and cron runs may finish undisturbed until then,
+   * and have the second half to react to their signals.
+   */
+  get abortingRuns(): AbortSignal {
+    return this.#abortingRuns.signal;
   }
 
   /** Whether the program has asked for the stop, so that its loops should end without an error. */
@@ -97,7 +106,10 @@ export class Holdings {
     this.#isGraceful = true;
     this.#stopping.abort(reason);
     for (const holding of this.#holdings) holding.interrupt(reason);
-    return this.#isEmpty() ? undefined : this.#handOver(clock, options);
+    if (options.timeoutMs <= 0) this.#abortingRuns.abort(reason);
+    if (this.#isEmpty()) return undefined;
+    const halfway = clock.setTimer(() => this.#abortingRuns.abort(reason), options.timeoutMs / 2);
+    return this.#handOver(clock, options).finally(() => halfway.cancel());
   }
 
   /**
@@ -108,6 +120,7 @@ export class Holdings {
     this.#hasEnded = true;
     this.#stopping.abort(reason);
     for (const holding of this.#holdings) holding.abandon(reason);
+    this.#abortingRuns.abort(reason);
     this.#holdings.clear();
     this.#tasks.clear();
     this.#onChange?.();
