@@ -44,7 +44,7 @@ function configure(ids, securityOf = () => ({})) {
       bind_port: port,
       peers,
       transport: { type: 'tcp' },
-      admin_api: { bind_port: adminPort },
+      admin_api: { bind_port: adminPort, allow_unauthenticated: securityOf(id)?.enable_encryption },
       raft: { heartbeat_interval: '50ms', election_timeout_min: '500ms', election_timeout_max: '1s' },
       autopilot: { stabilization_time: '100ms' },
       storage: { path: join(folder, id) },
