@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { times } from '../../../tooling/vitest/lists.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { elect, leaderOf } from '../src/index.ts';
+import { campaign, elect, leaderOf } from '../src/index.ts';
 import { alone, drain } from './support/queues.ts';
 
 /** Starts a write with one object for each number, without waiting, and then changes the object once more. */
@@ -55,6 +55,22 @@ describe('a write stores what its argument held at the call', () => {
     void job.progress(50);
     await withOneObject([0], (row) => job.ack({ result: row, then: [{ type: 'set', key: 'k', value: row }] }));
     expect([await one.jobs.finished(id), (await one.kv.get('k')).value]).toEqual([rows[0], rows[0]]);
+  });
+
+  it('in steps that are sent later', async () => {
+    await using one = await alone();
+    await one.kv.txn({ then: await withOneObject([0, 1, 2], (row) => one.jobs.pushStep(row)) });
+    expect(await drain(one.jobs, 3)).toEqual(rows);
+  });
+
+  it('in each round of a campaign', async () => {
+    await using one = await alone();
+    const [rounds] = await withOneObject([0], (value) => campaign(one.kv, 'e', { value }));
+    for (const _ of [1, 2]) {
+      await rounds.next();
+      expect((await leaderOf(one.kv, 'e')).value).toEqual(rows[0]);
+    }
+    await rounds.return();
   });
 
   it("in a candidate's value", async () => {

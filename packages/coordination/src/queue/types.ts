@@ -44,7 +44,7 @@ export interface JobOptions {
   readonly backoff?: number | KvBackoff | undefined;
 }
 
-/** The job options here are defaults for every job pushed through this queue object. */
+/** The job options here are defaults: for the jobs that this object pushes, and for those that it gets without them. */
 export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff' | 'maxStalls' | 'runTimeoutMs'> {
   /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
   readonly ackWithinMs?: number;
