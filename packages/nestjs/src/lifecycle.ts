@@ -31,8 +31,9 @@ export class Lifecycle {
   }
 
   startHandlers(): void {
-    const started = new Set<string>();
-    for (const instance of this.#singletons()) {
+    const singletons = this.#singletons();
+    this.#checkFactories(singletons);
+    for (const instance of singletons) {
       for (const { method, kind, description, start } of handlersOf(Object.getPrototypeOf(instance))) {
         if (!this.#connection.handlers[kind]) continue;
         const call = async (argument: unknown): Promise<unknown> => {
@@ -46,10 +47,8 @@ export class Lifecycle {
         };
         const log = (error: unknown): void => this.#logger.error(`${description}: ${error}`, Object(error).stack);
         this.#running.push(start(this.#connection.kv, call, log));
-        started.add(description);
       }
     }
-    this.#reportFactories(started);
   }
 
   /** The HTTP server closes later, and its requests can still use the map. */
@@ -80,17 +79,18 @@ export class Lifecycle {
   }
 
   /**
-   * Logs the handlers of factory providers that are not singletons. Nest does not know what such a factory will return,
+   * Throws for the handlers of factory providers that are not singletons. Nest does not know what such a factory will return,
    * so only a token that is a class reveals them.
    */
-  #reportFactories(started: ReadonlySet<string>): void {
+  #checkFactories(singletons: ReadonlySet<object>): void {
+    const handled = [...singletons].flatMap((instance) => handlersOf(Object.getPrototypeOf(instance)));
     for (const wrapper of this.#wrappers()) {
       const { token } = wrapper;
       if (!wrapper.isFactory || isSingleton(wrapper) || typeof token !== 'function') continue;
       for (const { kind, description } of handlersOf(token.prototype)) {
-        if (!this.#connection.handlers[kind] || started.has(description)) continue;
+        if (!this.#connection.handlers[kind] || handled.some((one) => one.description === description)) continue;
         const message = `${token.name} never handles the ${description}, because its provider is not a singleton`;
-        this.#logger.error(`${message}. Give it and its dependencies the default scope`);
+        throw new RaftError('RAFT_INVALID_CONFIG', `${message}. Give it and its dependencies the default scope`);
       }
     }
   }

@@ -183,31 +183,30 @@ it('refuses to start with what it would otherwise ignore', async () => {
   expect(() => RaftModule.forRootAsync({ useClass: Object })).toThrow('takes useFactory');
 });
 
-it('starts, and logs each handler that never runs because its factory provider is not a singleton', async () => {
+it('fails to start if a handler would never run because its factory provider is not a singleton', async () => {
   const cluster = await testCluster();
   class Reports {
     run() {}
   }
   decorate(Reports, 'run', RaftWorker('q'), RaftCron('daily', '@daily'));
   const useFactory = () => new Reports();
-  const errorsWith = async (provider, others = [], options = {}) => {
-    const errors = [];
+  const refusalWith = async (provider, others = [], options = {}) => {
     const providers = [{ provide: Reports, useFactory, ...provider }, ...others];
-    await start(
-      { kv: cluster.addProcess().kv, ...options },
-      { providers },
-      { log() {}, warn() {}, error: (text) => errors.push(text) },
+    return start({ kv: cluster.addProcess().kv, ...options }, { providers }).then(
+      () => [],
+      ({ message }) => [message.split(',')[0]],
     );
-    return errors.map((text) => text.split(',')[0]);
   };
-  const both = ["Reports never handles the cron job 'daily'", "Reports never handles the queue 'q'"];
+  const ofCron = ["Reports never handles the cron job 'daily'"];
   const scope = Scope.REQUEST;
-  expect(await errorsWith({ scope })).toEqual(both);
-  expect(await errorsWith({ scope: Scope.TRANSIENT })).toEqual(both);
-  expect(await errorsWith({ inject: ['user'] }, [{ provide: 'user', useFactory: () => 'ann', scope }])).toEqual(both);
-  expect(await errorsWith({ scope }, [], { cron: false })).toEqual([both[1]]);
-  expect(await errorsWith({ scope }, [{ provide: 'singleton', useFactory }])).toEqual([]);
-  expect(await errorsWith({})).toEqual([]);
+  expect(await refusalWith({ scope })).toEqual(ofCron);
+  expect(await refusalWith({ scope: Scope.TRANSIENT })).toEqual(ofCron);
+  expect(await refusalWith({ inject: ['user'] }, [{ provide: 'user', useFactory: () => 'ann', scope }])).toEqual(
+    ofCron,
+  );
+  expect(await refusalWith({ scope }, [], { cron: false })).toEqual(["Reports never handles the queue 'q'"]);
+  expect(await refusalWith({ scope }, [{ provide: 'singleton', useFactory }])).toEqual([]);
+  expect(await refusalWith({})).toEqual([]);
 });
 
 it('runs handlers only between the last bootstrap hook and the first destroy hook', async () => {
