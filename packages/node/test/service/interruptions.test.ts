@@ -37,6 +37,22 @@ describe('a job', () => {
     expect([sent.size, await queue(kv, 'mails').size()]).toEqual([100, 0]);
   });
 
+  it('runs again if its handler returns early because extend has found its claim expired', async () => {
+    await using cluster = await start();
+    const one = cluster.addProcess();
+    const done = [];
+    const handler = async (job) => {
+      await wait(one.kv, 1_000);
+      if (await job.extend()) done.push(job.attempt);
+    };
+    queue(one.kv, 'q').work(handler, quiet);
+    await queue(cluster.kv, 'q').push(1);
+    await cluster.advance(100);
+    await pause(cluster, one, 70_000);
+    await cluster.advance(60_000);
+    expect(done).toEqual([2]);
+  });
+
   it.each([
     ['needs less than half of the time', 'completed', (kv, job) => steps(kv, 2, job.signal)],
     ['needs more', 'waiting', (kv, job) => steps(kv, 4, job.signal)],
