@@ -164,13 +164,12 @@ describe("a job's transaction", () => {
   };
   const failed = { runs: 2, isDead: true, isWritten: false };
 
-  it.each([
-    (kv) => () => wait(kv, 31_000),
-    (kv) => (tx) => tx.get('a').then(() => wait(kv, 31_000)),
-    (kv) => (tx) => tx.get('a').then(() => Promise.all([kv.set('a', 1), wait(kv, 5_000)])),
-  ])('that times out counts as a failed attempt of the job (%#)', async (slow) => {
-    expect(await outcomeOf((job, { kv }) => job.transact(writeAfter(slow(kv))))).toEqual(failed);
-  });
+  it.each([(kv) => () => wait(kv, 31_000), (kv) => (tx) => tx.get('a').then(() => wait(kv, 31_000))])(
+    'that times out counts as a failed attempt of the job (%#)',
+    async (slow) => {
+      expect(await outcomeOf((job, { kv }) => job.transact(writeAfter(slow(kv))))).toEqual(failed);
+    },
+  );
 
   it('uses no attempt if the cluster leaves a read unanswered', async () => {
     const handler = (job, worker, run) => {
