@@ -125,3 +125,20 @@ it('a scan of 100,000 small keys takes at most 120 reads', { tags: ['variant'] }
   expect((await map.keys()).join()).toBe(keys.join());
   expect(limits().length).toBeLessThanOrEqual(120);
 });
+
+it.each([{}, { reverse: true }, { limit: 7 }])('a scan with %o shows no part of a later transaction', async (range) => {
+  const { kv, keys } = await filled(300, () => 100);
+  const move = (key, by) => ({ type: 'increment', key, by });
+  let total = 0;
+  for await (const { value } of kv.namespace('p/').scan(range)) {
+    if (total === 0) await kv.txn({ then: [move(keys[0], -30), move(keys.at(-1), 30), set('p/100150a')] });
+    total += value;
+  }
+  expect(total).toBe(30_000);
+});
+
+it('a scan can delete each key that it gives', async () => {
+  const { kv } = await filled(1_500);
+  for await (const { key } of kv.scan()) await kv.delete(key);
+  expect(await kv.count()).toBe(0);
+});

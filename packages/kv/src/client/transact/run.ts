@@ -1,3 +1,4 @@
+import { RaftError } from '@raft/core';
 import { defaultLimit, pageKeysOf } from '../../native/compile.js';
 import { keyAfter } from '../../store/key-range.js';
 import type { KvCondition, KvOperation } from '../../txn-types.js';
@@ -85,33 +86,35 @@ export class Run {
   constructor(readonly snapshot: Snapshot) {}
 
   /**
-   * Calls the transaction's callback, and returns its result. Throws if the callback throws, or leaves a read
-   * unawaited.
+   * Calls the transaction's callback, and returns its result. Throws if the callback throws, leaves a read
+   * unawaited, or has seen only a part of a range for which it gave no limit.
    */
   async call<V, R>(work: (tx: KvTransaction<V>) => R | PromiseLike<R>): Promise<R> {
     try {
       // The values' type is the caller's assertion, as in `KvClient`.
       const result = await work(this.#tx as KvTransaction<V>);
       const forgotten = this.#reads.find(({ read, isPending }) => isPending || !read.isAwaited);
-      if (forgotten === undefined) return result;
-      throw notProposed(`the function of transact has returned without awaiting tx.${forgotten.call}`);
+      if (forgotten !== undefined) {
+        throw notProposed(`the function of transact has returned without awaiting tx.${forgotten.call}`);
+      }
+      if (this.#cuts.size === 0) return result;
+    } catch (cause) {
+      // An error such as "no such account" is a decision on a part of the keys too.
+      throw this.#cuts.size === 0 ? cause : cutPage(cause);
     } finally {
       this.end();
     }
+    throw cutPage();
   }
 
   end(): void {
     this.#isOver = true;
   }
 
-  get hasCutPage(): boolean {
-    return this.#cuts.size > 0;
-  }
-
   async #page(steps: readonly KvOperation<unknown>[], asked: PageQuery): Promise<KvPage<unknown>> {
-    const page = await pageWith(this.snapshot, steps, asked);
     const { start, end } = pageKeysOf(asked);
     for (const cut of this.#cuts) if (start <= keyAfter(cut) && (end === null || cut <= end)) this.#cuts.delete(cut);
+    const page = await pageWith(this.snapshot, steps, asked);
     if (asked.limit === undefined && page.next !== null) this.#cuts.add(page.next);
     return page;
   }
@@ -157,4 +160,9 @@ export class Run {
     if (!this.#isOver) return;
     throw notProposed(`tx.${call} was called after its transaction had ended. Await all work within the function`);
   }
+}
+
+function cutPage(cause?: unknown): RaftError {
+  const message = `tx.range gave only the first ${defaultLimit} keys of its range; nothing was changed. Use tx.scan or tx.count for all keys, or give tx.range a limit`;
+  return new RaftError('RAFT_LIMIT_EXCEEDED', message, { cause, details: { limit: 'page', max: defaultLimit } });
 }

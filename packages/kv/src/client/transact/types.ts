@@ -11,8 +11,8 @@ export interface KvTransaction<V = JsonValue> {
   /** `T` narrows the type of this key's value. A key that the function has written has a provisional `version`. */
   get<T = V>(key: string): Promise<KvEntry<NoInfer<T>> | null>;
   /**
-   * One page of keys: at most 100, unless `limit` is given. A key that enters or leaves the part of the range that the page
-   * covers is a conflict.
+   * One page of keys. Without a `limit` it has at most 100, and the transaction throws if it leaves further keys unread.
+   * A key that enters or leaves the part of the range that the page covers is a conflict.
    */
   range<T = V>(range?: Omit<KvRange, 'type' | 'revision'>): Promise<KvPage<NoInfer<T>>>;
   /** Iterates over all entries of a range, with the writes made before this call. `limit` is the size of a page. */
