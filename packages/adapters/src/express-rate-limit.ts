@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { failureWarning, type WarnedWrite } from './failure-warning.js';
 import { expiryOf, Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 
@@ -11,9 +12,12 @@ const rules = storeRules.with({
   call: 'RaftRateLimitStore',
 });
 
+/** The store that counts in each folder under the default prefix, by client. */
+const defaultFolders = new WeakMap<Kv, Map<string, RaftRateLimitStore>>();
+
 /**
- * A store for express-rate-limit. A client's window begins with its first request. The default `prefix` is `rate-limit/`; give each
- * limiter its own.
+ * A store for express-rate-limit. A client's window begins with its first request. The default `prefix` is `rate-limit/`. Limiters
+ * with the same `windowMs` and `limit` each need their own.
  */
 export class RaftRateLimitStore {
   readonly localKeys: boolean = false;
@@ -24,11 +28,15 @@ export class RaftRateLimitStore {
   readonly #lower: WarnedWrite;
   /** Whether the limiter calls `decrement` by itself, after a response. */
   #limiterRefunds = false;
+  readonly #hasPrefix: boolean;
+  /** express-rate-limit only logs an error of `init`, so each request throws it too. */
+  #initError: RaftError | undefined;
   #window: { readonly folder: Folder; readonly ms: number } | undefined;
 
   constructor(kv: Kv, options?: StoreOptions) {
     const { prefix, timeoutMs } = rules.check(options) ?? {};
     this.prefix = prefix ?? 'rate-limit/';
+    this.#hasPrefix = prefix !== undefined;
     this.#all = new Folder(kv, this.prefix, timeoutMs);
     this.#lower = failureWarning(kv, 'a rate limit count was not lowered, so it may stay until its window ends');
   }
@@ -36,13 +44,28 @@ export class RaftRateLimitStore {
   /** Each length of the window has its own counts, so that a shorter one does not inherit the expiry of a longer. */
   init(options: {
     readonly windowMs: number;
+    readonly limit?: unknown;
     readonly skipFailedRequests?: boolean | undefined;
     readonly skipSuccessfulRequests?: boolean | undefined;
   }): void {
-    const { windowMs, skipFailedRequests, skipSuccessfulRequests } = options;
+    const { windowMs, limit, skipFailedRequests, skipSuccessfulRequests } = options;
     if (skipFailedRequests || skipSuccessfulRequests) this.#limiterRefunds = true;
-    this.#window = { folder: this.#all.inner(`${windowMs}ms`), ms: windowMs };
-    this.prefix = this.#window.folder.prefix;
+    const isByLimit = !this.#hasPrefix && typeof limit === 'number';
+    const folder = this.#all.inner(isByLimit ? `${limit}-per-${windowMs}ms` : `${windowMs}ms`);
+    if (!this.#hasPrefix) this.#reserve(folder);
+    this.#window = { folder, ms: windowMs };
+    this.prefix = folder.prefix;
+  }
+
+  #reserve({ kv, prefix }: Folder): void {
+    const stores = defaultFolders.get(kv) ?? new Map<string, RaftRateLimitStore>();
+    if ((stores.get(prefix) ?? this) !== this) {
+      this.#initError = invalidArgument(
+        "two limiters with the same windowMs and limit would share their counts. Give each RaftRateLimitStore a prefix, such as 'rate-limit/login/'",
+      );
+      throw this.#initError;
+    }
+    defaultFolders.set(kv, stores.set(prefix, this));
   }
 
   async increment(name: string): Promise<Hits> {
@@ -83,6 +106,7 @@ export class RaftRateLimitStore {
   }
 
   #placeOf(name: string): Pick<Folder, 'kv' | 'call'> & { readonly key: string; readonly ms: number } {
+    if (this.#initError !== undefined) throw this.#initError;
     if (this.#window === undefined) throw new RaftError('RAFT_NOT_STARTED', 'first give the store to rateLimit()');
     const { folder, ms } = this.#window;
     return { kv: folder.kv, call: folder.call, key: folder.keyOf(String(name)), ms };

@@ -97,7 +97,22 @@ describe('a cache', () => {
   it.each([
     ['Keyv 5', Keyv],
     ['Keyv 6', Keyv6],
-  ])('of %s keeps the old value in a full map, and warns once in a minute', async (_, Library) => {
+  ])('of %s has a miss after the map has rejected the new value of an expiring entry', async (_, Library) => {
+    const { kv } = await setUp();
+    const keyv = new Library({ store: new KeyvRaft(kv), ttl: 60_000 });
+    keyv.on('error', () => {});
+    await kv.setLimits({ quotaBytes: 65_536 });
+    for (const length of [100_000, 2_000_000]) {
+      expect(await keyv.set('k', 'old')).toBe(true);
+      expect(await keyv.set('k', 'x'.repeat(length))).toBe(false);
+      expect(await keyv.get('k')).toBeUndefined();
+    }
+  });
+
+  it.each([
+    ['Keyv 5', Keyv],
+    ['Keyv 6', Keyv6],
+  ])('of %s keeps an old value without a TTL in a full map, and warns once in a minute', async (_, Library) => {
     const { cluster, kv, warnings } = await setUp();
     const keyv = new Library({ store: new KeyvRaft(kv) });
     keyv.on('error', () => {});
@@ -123,4 +138,16 @@ it("a session's renewal is urgent, so that it succeeds during an import", async 
   await new Promise((resolve) => store.touch('id', session, resolve));
   expect(keepAlive).toHaveBeenCalledOnce();
   expect(keepAlive.mock.calls[0][1]?.urgent).not.toBe(false);
+});
+
+it('limiters without a prefix count apart, or are rejected', async () => {
+  const { kv } = await setUp();
+  const [api, login, signUp] = [100, 5, 5].map((limit) => {
+    const store = new RaftRateLimitStore(kv);
+    rateLimit({ store, limit, logger: { error() {}, warn() {} } });
+    return store;
+  });
+  await api.increment('ann');
+  expect(await login.increment('ann')).toMatchObject({ totalHits: 1 });
+  await expect(signUp.increment('ann')).rejects.toThrow('Give each RaftRateLimitStore a prefix');
 });
