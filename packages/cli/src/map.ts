@@ -68,3 +68,16 @@ export async function checkLease({ kv, call }: MapUse, id: string): Promise<void
   for await (const lease of kv.leases(call)) if (lease.id === id) return;
   throw noSuchLease(id);
 }
+
+/**
+ * The time of the map's clock for TTLs and delays. It is known only at a log entry, so this writes an empty one. A caller
+ * who may not write, or a dry run, gets the time of the latest entry.
+ */
+export async function elapsedTime({ kv, call, invocation }: MapUse): Promise<number> {
+  if (!invocation.options.dryRun) {
+    await kv.txn({ then: [] }, call).catch((error: unknown) => {
+      if (RaftError.from(error).code !== 'RAFT_FORBIDDEN') throw error;
+    });
+  }
+  return (await kv.commands.readQueue<number>({ read: 'time' }, call)).value;
+}

@@ -150,7 +150,7 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
   const terminal = terminalOf(io);
   const program = makeProgram({ io: terminal, act });
   try {
-    await program.parseAsync(withCommandApart(args, program, terminal), { from: 'user' });
+    await program.parseAsync(withCommandApart(args, program), { from: 'user' });
     return code;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.healthy : ExitCode.error;

@@ -106,18 +106,7 @@ it('without -- gives the command all its words, or runs nothing', async () => {
   expect(outputOf('words')).toBe('-x --all end\n');
 });
 
-it.each([['--ttl', '5s'], ['--wait=5s', '--yes'], ['--']])(
-  'takes %s after the command for itself, and warns',
-  async (...flags) => {
-    const start = ['-e', cluster.leader.server.url, 'lock', 'late'];
-    // `test` fails if it gets a further word.
-    const { code, notes } = await raft([...start, 'test', 'a', '=', 'a', ...flags], { PATH: process.env.PATH });
-    expect(code).toBe(0);
-    expect(notes).toContain('for itself, and not for test');
-  },
-);
-
-it.each([['-y'], ['-o', 'json'], ['-h'], ['--ttl', '5s', 'file']])(
+it.each([['-y'], ['-o', 'json'], ['-h'], ['--ttl', '5s'], ['--'], ['--ttl', '5s', 'file']])(
   'does not take %s from the command',
   async (...flags) => {
     const { notes } = await raft(['-e', cluster.leader.server.url, 'lock', 'late', 'true', ...flags]);

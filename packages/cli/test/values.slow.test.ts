@@ -68,28 +68,28 @@ describe('a value', () => {
     expect(await run(['get', 'k'])).toMatchObject({ out: 'NDI=\n', notes: expect.stringContaining('--raw') });
   });
 
-  it('as an argument is printed as it was written, and programs read it as before', async () => {
-    const warned = { code: 0, notes: expect.stringContaining('as the number 1.1. Use --string') };
-    expect(await run(['put', 'v', '1.10', '--if-version', '0', '--ttl', '1h'])).toMatchObject(warned);
+  it('as an argument is printed as it was written', async () => {
+    expect(await run(['put', 'v', '1.10', '--json', '--if-version', '0', '--ttl', '1h'])).toMatchObject({ code: 0 });
     expect(await kv.get('v')).toMatchObject({ value: 1.1, lease: expect.any(String) });
     expect((await run(['get', 'v'])).out).toBe('1.10\n');
     expect((await run(['list', 'v'])).out).toMatch(/ 1\.10\n$/);
     expect(JSON.parse((await run(['get', 'v', '-o', 'json'])).out).data.value).toBe(1.1);
     expect(await run(['put', 'v', '1.20', '--if-version', '0', '--json'])).toMatchObject(failure('has version'));
-    expect((await run(['put', 'v', '"x"'])).notes).toContain('without its quotes');
+    expect((await run(['put', 'v', '"x"'])).notes).toBe('');
     expect(await storedAt('v')).toBe('x');
   });
 
-  it('that is a dash is stored with a warning if there is no input, or with --string', async () => {
-    for (const finished of [await run(['put', 'a', '-']), await run(['put', 'b', '-', '--string'], 'input')]) {
-      expect(finished).toMatchObject({ code: 0, notes: expect.stringContaining('--file -') });
-    }
+  it('can be a dash or empty', async () => {
+    expect(await run(['put', 'b', '-', '--string'], 'input')).toMatchObject({ code: 0, notes: '' });
     await run(['put', 'c', '--file', '-'], '');
-    expect([await storedAt('a'), await storedAt('b'), await storedAt('c')]).toEqual(['-', '-', '']);
+    expect([await storedAt('b'), await storedAt('c')]).toEqual(['-', '']);
   });
 
   it.each([
     [['-'], '', 'is empty'],
+    [['-'], undefined, 'there is no input'],
+    [['1.10'], undefined, 'read 1.10 as 1.1'],
+    [['caf\ufffd', '--string'], undefined, 'not UTF-8'],
     [[], undefined, 'is missing'],
     [['x', '--file', '-'], 'y', 'not both'],
     [['--file', join(folder, 'missing')], undefined, 'ENOENT'],
@@ -108,18 +108,18 @@ describe('an export', () => {
     (await readEtcd(cluster.leader.node, { ...all, ...off })).value.pairs.map(({ key, text }) => [key, text]);
   let exported: string;
 
-  it('is imported with every key and value as it was, except those that expire', async () => {
+  it('is imported with every key and value as it was, except those of granted leases', async () => {
     await kv.setMany(Array.from({ length: 1_100 }, (_, i) => ({ key: `e/${i}`, value: { i } })));
     await kv.set('e/bytes that are JSON', Buffer.from('5'));
     for (const [key, text] of [
       ['e/\xff\n', '#AP8='],
-      ['e/spaced', '{ "id": 12345678901234567891 }\n'],
+      ['e/spaced', '{ "id": 123 }\n'],
       [`e/${'long'.repeat(1_100)}`, '1.10'],
     ]) {
       await writeEtcd(cluster.leader.node, { op: 'put', key, text, lease: '', previous: false });
     }
     const before = await stored();
-    await kv.set('e/session', 1, { ttlMs: 600_000 });
+    await kv.set('e/session', 1, { lease: (await kv.grant({ ttlMs: 600_000 })).id });
     const { bytes, notes } = await run(['export', 'e/']);
     expect(notes).toMatch(/exported 1104 keys.*left out 1 key with a lease/);
     expect((await run(['list', 'e/s', '--keys-only'])).out).toBe('e/session\ne/spaced\n');
@@ -136,7 +136,9 @@ describe('an export', () => {
     ['has 1103 of its 1104 keys', (lines) => lines.toSpliced(600, 1)],
     ['line 701', (lines) => lines.with(700, '{"key":"e/x"')],
     ['not a string of base64', (lines) => lines.with(700, '{"key":"e/x","value":"*","encoding":"base64"}')],
-    ['the field ttlMs', (lines) => lines.with(700, '{"key":"e/x","value":1,"ttlMs":5}')],
+    ['the field lease', (lines) => lines.with(700, '{"key":"e/x","value":1,"lease":"5"}')],
+    ['ttlMs must be', (lines) => lines.with(700, '{"key":"e/x","value":1,"ttlMs":0}')],
+    ['ageMs must be', (lines) => lines.with(700, '{"key":"e/x","value":1,"ageMs":5}')],
     ['would be rounded', (lines) => lines.with(700, '{"key":"e/x","value":12345678901234567891}')],
     ['format version 2', (lines) => lines.with(0, '{"format":"raft-kv-export","version":2}')],
     ['not a sequence number', (lines) => lines.with(-2, '{"keys":1104,"sequence":9e15}')],
@@ -146,6 +148,46 @@ describe('an export', () => {
     writeFileSync(file, damage(exported.split('\n')).join('\n'));
     expect(await run(['import', file])).toMatchObject(failure(text));
     expect(await kv.count('e/')).toBe(0);
+  });
+
+  it('has the time that a key has left, also after a later write has replaced its lease', async () => {
+    await kv.set('t/a', Buffer.of(1), { ttlMs: 600_000 });
+    const revision = String(await kv.revision());
+    await kv.set('t/a', 2, { ttlMs: 500_000 });
+    const { bytes } = await run(['export', '--namespace', 't/', '--revision', revision]);
+    expect(await run(['import', '-', '--namespace', 'u/'], bytes)).toMatchObject({ code: 0 });
+    const { value, lease } = await kv.get('u/a');
+    expect(value).toEqual(Buffer.of(1));
+    expect((await kv.timeToLive(lease)).ttlMs).toSatisfy((ms) => ms > 400_000 && ms <= 500_000);
+  });
+
+  it.each([null, { maxAgeMs: 86_400_000 }])('keeps the ids of completed jobs (retention: %o)', async (completed) => {
+    const [from, to] = ['from', 'to'].map((name) => `${name}-${completed !== null}/`);
+    const [source, target] = [from, to].map((prefix) => queue(kv.namespace(prefix), 'pay'));
+    if (completed) await source.setRetention({ completed });
+    await source.push(950, { id: 'order-7' });
+    await (await source.take()).ack({ result: 'paid' });
+    // As from a cluster that has run for longer.
+    const file = `${(await run(['export', '--namespace', from])).bytes}`
+      .replace(/"(until|at)":(\d+)/g, (_, name, ms) => `"${name}":${9e12 + Number(ms)}`)
+      .replace('"id":"order-7"', '$&,"rev":9000000');
+    expect(await run(['import', '-', '--namespace', to], file)).toMatchObject({ code: 0 });
+    expect(await target.finished(await target.push(950, { id: 'order-7' }), { timeoutMs: 5_000 })).toBe('paid');
+    const { entries } = await kv.range({ prefix: `${to}_coordination/queue/pay/results/` });
+    expect(entries.map(({ value }) => [value.until < 1e12, value.at < 1e12, value.rev])).toEqual([
+      [true, true, undefined],
+    ]);
+  });
+
+  it('with JSON that would be rounded is imported as bytes, and no command stores it as JSON', async () => {
+    const pair = { key: 'rounded', value: '{"id":12345678901234567891}', encoding: 'json' };
+    await expect(kv.commands.textTxn({ then: [{ ...pair, type: 'set' }] }, {})).rejects.toThrow('would be rounded');
+    const sent = await raft(['apply', JSON.stringify({ type: 'txn', then: [{ ...pair, type: 'set' }] })], {
+      RAFT_ENDPOINT: cluster.leader.server.url,
+    });
+    expect(sent).toMatchObject(failure('would be rounded'));
+    await run(['import', '-'], JSON.stringify(pair));
+    expect(await storedAt('rounded')).toEqual(Buffer.from(pair.value));
   });
 
   it('of a cluster that has run for longer keeps the order of jobs and keys, and no fencing token goes back', async () => {

@@ -21,9 +21,17 @@ export interface WireValue {
 }
 
 /** Asks for JSON values as their text, or for null in place of each value. */
-export type KvTextQuery = KvQuery & { readonly values?: 'text' | 'none' };
+export type KvTextQuery = KvQuery & {
+  readonly values?: 'text' | 'none';
+  /** Asks a range for the `deadline` of each key that has a lease. */
+  readonly deadlines?: boolean;
+};
 
-export type WireEntry = KvEntry & WireValue;
+export type WireEntry = KvEntry &
+  WireValue & {
+    /** The elapsed time at which the key's TTL ends. Null if it has ended, or if the key has another kind of lease. */
+    readonly deadline?: number | null;
+  };
 export type WireEvent = KvEvent & Pick<WireValue, 'encoding'>;
 export type WireCondition = (KvCondition | DeliveryCondition) & Pick<WireValue, 'encoding'>;
 export type WireOperation = (KvOperation | QueueStep) & Pick<WireValue, 'encoding'>;

@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
+import { findLoss } from '@raft/core/internal';
 import { alreadyRead } from './already-read.js';
-import { findLoss } from './json-losses.js';
 
 export interface ReadJsonOptions {
   /** The maximum size of the body. Default 2 MiB. */

@@ -5,12 +5,20 @@
 
 import type { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { isJsonText, type WireEntry, type WireValue } from '@raft/kv/etcd';
+import { isJsonText, type WireValue } from '@raft/kv/etcd';
 import { jsonArgument } from '../json-argument.js';
+import { keptRecordOf } from './imported-jobs.js';
+import { isEtcdKey } from './imported-sizes.js';
 import { isSequence } from './sequence-numbers.js';
 import { ofJson } from './stored.js';
 
-export type Pair = WireValue & { readonly key: string };
+export type Pair = WireValue & {
+  readonly key: string;
+  /** What was left of the key's time to live. */
+  readonly ttlMs?: number;
+  /** Only for the record of a completed job: how long before the export the job had ended. */
+  readonly ageMs?: number;
+};
 
 export interface Export {
   readonly pairs: readonly Pair[];
@@ -20,14 +28,15 @@ export interface Export {
 
 const format = 'raft-kv-export';
 const version = 1;
+const longestMs = 1e13;
 
 const lineOf = (fields: object): string => `${JSON.stringify(fields)}\n`;
 
 export const firstLine = (prefix: string, revision: number): string => lineOf({ format, version, prefix, revision });
 export const lastLine = (keys: number, sequence: number): string => lineOf({ keys, ...(sequence > 0 && { sequence }) });
 
-export function pairLine({ key, value, encoding }: WireEntry): string {
-  return lineOf({ key, ...(encoding === 'json' ? ofJson(value as string) : { value, encoding }) });
+export function pairLine({ key, value, encoding, ttlMs, ageMs }: Pair): string {
+  return lineOf({ key, ...(encoding === 'json' ? ofJson(value as string) : { value, encoding }), ttlMs, ageMs });
 }
 
 /** Checks the whole file, so that an import of a damaged one writes nothing. */
@@ -93,10 +102,19 @@ async function jsonOf(text: string, name: string): Promise<unknown> {
   return JSON.stringify(value) === text ? value : jsonArgument(`JSON in ${name}`, text);
 }
 
-function pairProblem({ key, value, encoding, ...rest }: Readonly<Record<string, unknown>>): string | undefined {
+const isAtLeast = (ms: unknown, least: number): boolean =>
+  Number.isInteger(ms) && (ms as number) >= least && (ms as number) <= longestMs;
+
+function pairProblem(fields: Readonly<Record<string, unknown>>): string | undefined {
+  const { key, value, encoding, ttlMs, ageMs, ...rest } = fields;
   if (typeof key !== 'string' || key === '' || value === undefined) return 'it must be {"key":"…","value":…}';
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined) return `the field ${unknown} cannot be imported; remove it`;
+  if (ttlMs !== undefined && !isAtLeast(ttlMs, 1)) return `ttlMs must be a whole number from 1 to ${longestMs}`;
+  if (ttlMs !== undefined && isEtcdKey(key)) return "a key that only etcd's protocol can write takes no ttlMs";
+  if (ageMs !== undefined && !(isAtLeast(ageMs, 0) && keptRecordOf(fields as unknown as Pair))) {
+    return "ageMs must be a whole number, and is only for a completed job's record";
+  }
   // A lone surrogate stands for a byte that is not UTF-8, which only these can be.
   if (/(?![\udc80-\udcff])\p{Surrogate}/u.test(key)) return 'the key is not well-formed Unicode';
   if (encoding === undefined) return isJsonText(JSON.stringify(value)) ? undefined : 'the value is nested too deeply';

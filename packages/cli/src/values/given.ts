@@ -8,7 +8,6 @@ import { isJsonText, type WireValue } from '@raft/kv/etcd';
 import { chunksOf, isStandardInput, nameOfInput } from '../input.js';
 import type { Invocation } from '../invocation.js';
 import { jsonArgument } from '../json-argument.js';
-import type { Terminal } from '../output/terminal.js';
 import { textOf } from '../text.js';
 import { SizeLimit } from './size-limit.js';
 import { ofBytes, ofJson } from './stored.js';
@@ -35,12 +34,9 @@ export async function givenValue(
     return ofContent(await read(flags.file, invocation, slack), nameOfInput(flags.file), flags);
   }
   if (argument === undefined) throw refused('the value is missing. Give it after the key, or with --file');
-  if (argument !== '-') return ofArgument(argument, flags, io);
-  // `--string "$value"` must store every string, and a script without input has always stored the dash.
-  if (flags.string || !io.isInputRedirected()) {
-    io.noteLine("warning: the value is the string '-'. To read standard input, use --file -");
-    return ofArgument(argument, flags, io);
-  }
+  // `--string "$value"` must store every string.
+  if (argument !== '-' || flags.string) return ofArgument(argument, flags);
+  if (!io.isInputRedirected()) throw refused("there is no input. Pipe the value in, or use --string to store '-'");
   const content = await read('-', invocation, slack);
   if (content.length > 0) return ofContent(content, nameOfInput('-'), flags);
   throw refused("standard input is empty. To store an empty value, use --file -; to store '-', use --string");
@@ -61,17 +57,14 @@ async function read(file: string, invocation: Invocation, slack: number): Promis
   return Buffer.concat(chunks);
 }
 
-async function ofArgument(text: string, flags: ValueFlags, io: Terminal): Promise<WireValue> {
+async function ofArgument(text: string, flags: ValueFlags): Promise<WireValue> {
   // Node has replaced them before the CLI sees the argument.
-  if (text.includes('\ufffd')) {
-    io.noteLine('warning: bytes of an argument that are not UTF-8 become U+FFFD. Use --file to keep them');
-  }
+  if (text.includes('\ufffd')) throw refused('the value has bytes that are not UTF-8, or U+FFFD. Give it with --file');
   if (flags.string || flags.json || flags.bytes) return ofContent(Buffer.from(text), 'the value', flags);
   const value = (await jsonArgument('value', text)) as WireValue['value'];
   if (value === text) return { value };
-  const reading = typeof value === 'string' ? 'a string without its quotes' : `the number ${value}`;
-  if (typeof value === 'string' || (typeof value === 'number' && JSON.stringify(value) !== text.trim())) {
-    io.noteLine(`warning: programs read this value as ${reading}. Use --string for the text as it is, or --json`);
+  if (typeof value === 'number' && JSON.stringify(value) !== text.trim()) {
+    throw refused(`programs would read ${text.trim()} as ${value}. Write ${value} for the number, or use --string`);
   }
   return isJsonText(text) ? ofJson(text) : { value };
 }

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { findLoss } from '@raft/core/internal';
 import { jsonProblem } from '../json.js';
 import { base64Mark, isBytes } from '../store/value.js';
 
@@ -20,11 +21,12 @@ export function isJsonText(text: string): boolean {
 
 /**
  * Converts an etcd value to the text that commands carry (its portable form). Valid JSON in UTF-8 is kept exactly, and
- * `KvClient` reads it as JSON. Anything else becomes `base64Mark` plus base64, and `KvClient` reads it as bytes.
+ * `KvClient` reads it as JSON. Anything else becomes `base64Mark` plus base64, and `KvClient` reads it as bytes. So does
+ * JSON of which parsing would lose a part, such as a 64-bit id. `isJsonText` must accept that, because old logs have it.
  */
 export function textOfBytes(bytes: Buffer): string {
   const text = isUtf8(bytes) ? bytes.toString() : '';
-  return isJsonText(text) ? text : base64Mark + bytes.toString('base64');
+  return isJsonText(text) && findLoss(text) === undefined ? text : base64Mark + bytes.toString('base64');
 }
 
 /** The reverse of `textOfBytes`. It also accepts the form in which the map stores bytes: see `store/value.ts`. */

@@ -19,7 +19,7 @@ import type { Change } from '../store/change.js';
 import { contains, type KeySelector, keyAfter, rangeOf, sharedPrefix } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
 import { isBytes } from '../store/value.js';
-import type { KvAnswer, KvQuery } from '../types.js';
+import type { KvAnswer, KvPage, KvQuery } from '../types.js';
 import { entryOf, eventOf, leastUnparsedLength, textEntryOf } from '../values.js';
 import type { OpenCursor, Watches } from '../watch/watches.js';
 import { compileQuery } from './compile.js';
@@ -79,8 +79,19 @@ function* resultOf(map: ReadableMap, query: NativeQuery, guard: Guard | undefine
   const meter = map.queryMeter(false);
   guard?.step(root);
   const answer = yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);
+  if (query.type === 'range' && query.deadlines === true) return withDeadlines(store, answer as KvPage);
   const isOfLongScan = query.type === 'range' && typeof query.isGrown === 'boolean';
   return isOfLongScan ? Object.assign({ boundsGrown: true }, answer) : answer;
+}
+
+function withDeadlines({ leases, tree }: ReadableStore, page: KvPage): KvPage {
+  const entries = page.entries.map((entry) => {
+    if (entry.lease === undefined) return entry;
+    // A write since the page's revision may have replaced the lease, as each refresh of a TTL does.
+    const lease = leases.get(entry.lease) ?? leases.get(tree.peek().get(entry.key)?.lease ?? '');
+    return { ...entry, deadline: lease?.kind === 'ttl' ? lease.deadline : null };
+  });
+  return { ...page, entries };
 }
 
 export function* answerOf(

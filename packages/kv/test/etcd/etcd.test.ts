@@ -167,3 +167,13 @@ it('an entry of application version 3 that visited too many keys is still reject
   const count = range(byteKey('/städte/a'), byteKey('/städte/b'), { countOnly: true });
   expect(await write(txn(put('x'), count))).toEqual({ failure: 'limitExceeded' });
 });
+
+it.each([
+  ['{"id":1234567890123456789}', true],
+  ['[0.12345678901234567890123]', true],
+  ['1e-999', true],
+  ['{"a":1,"a":2}', true],
+  ['{ "id": "1234567890123456789", "n": 1.50 }', false],
+])('the value %s becomes bytes only if parsing would lose a part', (json, isBytes) => {
+  expect(textOfBytes(Buffer.from(json))).toBe(isBytes ? `#${btoa(json)}` : json);
+});

@@ -1,7 +1,7 @@
 /** Far above real documents, and below the depth at which `JSON.stringify` overflows the stack. */
 const maxDepth = 1_000;
 
-export interface JsonLoss {
+interface JsonLoss {
   readonly reason: 'number' | 'duplicate-key' | 'depth';
   readonly message: string;
 }
