@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { dataOf } from '../deployments.mjs';
 
 /**
- * What one rolling restart gives every member.
- * @typedef {{ name: string, isOld?: true, security: import('@raft/config').Config['security'] & object }} Roll
+ * What one rolling restart gives every member but the `spared` one.
+ * @typedef {{ name: string, isOld?: true, spared?: string, security: import('@raft/config').Config['security'] & object }} Roll
  */
 
 const [first, second] = [randomBytes(32).toString('base64'), randomBytes(32).toString('base64')];
@@ -16,11 +16,12 @@ function rolling(...rolls) {
     async run(site) {
       await site.addHosts();
       const peers = site.members.map((host) => `${host}=${host}:7000`);
-      for (const [i, { name, isOld, security }] of rolls.entries()) {
+      for (const [i, { name, isOld, spared, security }] of rolls.entries()) {
         const checkout = isOld ? site.plan.lastRelease : site.plan.checkout;
         // The leader goes first, so that each roll has leaders of both kinds.
         const { leader = '' } = i === 0 ? {} : await site.roles();
-        for (const id of site.members.toSorted((a, b) => Number(b === leader) - Number(a === leader))) {
+        const members = site.members.filter((id) => id !== spared);
+        for (const id of members.toSorted((a, b) => Number(b === leader) - Number(a === leader))) {
           if (i > 0) {
             await site.applicationOn(id).attempt('stop', []);
             await site.kill(id);
@@ -29,7 +30,7 @@ function rolling(...rolls) {
           site.deployApplication(id, { id, peers, dir: dataOf(site, id), config: { security } }, checkout);
           if (i > 0) await site.resumes(`${id} returns: ${name}`);
         }
-        await site.resumes(`all members: ${name}`);
+        await site.resumes(`${members.join(', ')}: ${name}`);
       }
     },
   };
@@ -54,7 +55,8 @@ export const secrets = {
   ),
   'secret-rollback': rolling(
     { name: 'the last release', isOld: true, security: { cluster_secret: first } },
-    { name: 'this build', security: { cluster_secret: first } },
-    { name: 'the last release again', isOld: true, security: { cluster_secret: first } },
+    // Once all members are upgraded, a new version of the map closes the way back.
+    { name: 'this build', spared: 'c', security: { cluster_secret: first } },
+    { name: 'the last release again', isOld: true, spared: 'c', security: { cluster_secret: first } },
   ),
 };
