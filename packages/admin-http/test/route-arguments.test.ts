@@ -23,7 +23,7 @@ describe('the timeout', () => {
     expect(barrier).toHaveBeenCalledWith(expect.objectContaining({ timeoutMs }));
   });
 
-  it.each(['', '-1s', '2d', '2sec', '1.s', 's'])('"%s" is rejected', async (timeout) => {
+  it.each(['', '-1s', '2y', '2 parsecs', '1.s', 's'])('"%s" is rejected', async (timeout) => {
     const { get } = await startApi();
     expect(await jsonOf(get(`/status?timeout=${timeout}`))).toMatchObject({
       status: 400,

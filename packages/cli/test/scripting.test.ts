@@ -49,13 +49,13 @@ it.skipIf(process.platform === 'win32')('a backup goes through a named pipe, and
   expect(statSync(pipe).isFIFO()).toBe(true);
 });
 
-it.each(['consensus:\n  node_id: piped', '{"consensus":{"node_id":"piped"}}'])(
-  'the configuration %j is read from standard input',
-  async (text) => {
-    expect((await piped(text, 'config show -')).out).toContain('node_id: piped');
-    expect((await piped(text, 'config validate -')).out).toBe('standard input is valid\n');
-  },
-);
+it.each([
+  'consensus:\n  node_id: piped\n  bind_addr: localhost',
+  '{"consensus":{"node_id":"piped","bind_addr":"localhost"}}',
+])('the configuration %j is read from standard input', async (text) => {
+  expect((await piped(text, 'config show -')).out).toContain('node_id: piped');
+  expect((await piped(text, 'config validate -')).out).toBe('standard input is valid\n');
+});
 
 it.each(['{"key":"b"', 'key=b'])('an import names the line and the cause for %s', async (line) => {
   const { notes } = await piped(`{"key":"a","value":1}\n${line}`, 'kv import -');

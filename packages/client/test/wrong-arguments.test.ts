@@ -1,6 +1,6 @@
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { expect, it } from 'vitest';
-import { collectWarnings, outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
+import { outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
 import { connect } from '../src/index.ts';
 import { Cluster, until } from './support/cluster.ts';
 
@@ -11,6 +11,7 @@ it('a wrong argument is rejected before anything is sent, and the client goes on
   for (const [options, message] of [
     [{ clusterID: 'a' }, "did you mean 'clusterId'?"],
     [{ prefix: 'app/' }, 'use the method namespace'],
+    [{ reconnect: true }, "no option 'reconnect'"],
     [{ codec: 'json' }, 'must be a codec'],
     [{ signal: true }, 'must be an AbortSignal'],
     [{ token: () => Promise.reject(new Error('the vault is down')) }, 'the token is a promise'],
@@ -35,34 +36,27 @@ it('a wrong argument is rejected before anything is sent, and the client goes on
   expect((await remote.apply('first')).value).toBe(1);
 });
 
-it("the map's own options do not reach the connection, and a harmless one gets one warning", async () => {
+it("the map's own options do not reach the connection", async () => {
   await using cluster = await Cluster.start(1, {}, { stateMachine: new KvStateMachine() });
   await until(() => expect(cluster.leader.node.clusterInfo().applicationVersion).toBeGreaterThan(1));
-  const warnings = collectWarnings();
-  const kv = new KvClient(await cluster.connect({ name: 'orders' }));
+  const kv = new KvClient(await cluster.connect());
   const lease = await kv.grant({ ttlMs: 60_000, renew: false });
   await kv.setMany([{ key: 'k', value: 1 }], { lease: lease.id });
-  const { index } = await kv.set('k', 2, { ttlMs: 60_000, user: 'ann' });
+  const { index } = await kv.set('k', 2, { ttlMs: 60_000 });
   await kv.delete('k', { expect: { version: index } });
   expect(await kv.get('k', { revision: index })).toMatchObject({ value: 2 });
-  expect(warnings).toEqual(['connect has no option "name"', 'set has no option "user"']);
 });
 
-it('tls takes PEM text, rejects a setting that it would ignore, and only warns of a harmless name', async () => {
-  const warnings = collectWarnings();
+it('tls takes PEM text, and rejects a setting that it would ignore', async () => {
   // The options are checked first, and this endpoint is then rejected before it is dialled.
   const withTls = (tls) => connect({ endpoints: 'http://127.0.0.1', tls });
   await expect(withTls({ crl: 'x' })).rejects.toThrow("no option 'crl'");
-  await expect(withTls({ ca: '-----BEGIN', crlOwner: 'ops' })).rejects.toThrow('no endpoint uses it');
-  expect(warnings).toEqual(['tls has no option "crlOwner"']);
+  await expect(withTls({ ca: '-----BEGIN' })).rejects.toThrow('no endpoint uses it');
 });
 
-it('a setting that changes no result only gets a warning, and close works as a listener', async () => {
+it('close works as a listener', async () => {
   await using cluster = await Cluster.start(1);
-  const warnings = collectWarnings();
-  const remote = await cluster.connect({ timeout: 5_000, reconnect: true, ssl: false });
-  expect((await remote.apply('first', { retries: 3 })).value).toBe(1);
+  const remote = await cluster.connect();
   await remote.close('SIGTERM', 15);
-  await expect(remote.apply('second')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
-  expect(warnings).toHaveLength(5);
+  await expect(remote.apply('late')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
 });

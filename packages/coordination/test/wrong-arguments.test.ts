@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
-import { collectWarnings, outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
+import { outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
 import * as recipes from '../src/index.ts';
 
 const { counter, cron, elect, lock, queue, rateLimit, tryLock } = recipes;
@@ -67,7 +67,7 @@ it('every method rejects a wrong argument, and its object stays usable', async (
   await expectRejected(kv, () => jobs.push(1, { delay: 1 }), "did you mean 'delayMs'?");
   await expectRejected(kv, () => jobs.push(1, { jobId: 'a' }), 'give id');
   await expectRejected(kv, () => job.nack({ delay: 1 }), "did you mean 'delayMs'?");
-  await expectRejected(kv, () => cron(kv, 'c', ...yearly, { tz: 'UTC' }), "did you mean 'timeZone'?");
+  await expectRejected(kv, () => cron(kv, 'c', ...yearly, { timezone: 'UTC' }), "did you mean 'timeZone'?");
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { onError: 'log' }), 'must be a function');
   await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, cost: 2 }), 'cost must be');
   await expectRejected(kv, () => jobs.removeAll('dead', { olderThan: 1 }), 'it removes all jobs');
@@ -121,42 +121,6 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
   }
 });
 
-it('a harmless unknown option causes one warning, which names the call that received it', async () => {
-  await using cluster = await KvCluster.start(['a']);
-  const warnings = collectWarnings();
-  const kv = cluster.kv();
-  for (const _ of [1, 2]) {
-    await queue(kv, 'q').push(1, { user: 'ann' });
-    // As a listener, it gets the arguments of the event.
-    await (await lock(kv, 'l', { user: 'ann' })).release('SIGTERM', 15);
-  }
-  expect(warnings).toEqual(['push has no option "user"', 'lock has no option "user"']);
-});
-
-it('an unknown option that is safe to ignore causes a warning, and the call runs without it', async () => {
-  await using cluster = await KvCluster.start(['a']);
-  const warnings = collectWarnings();
-  const kv = cluster.kv();
-  const jobs = queue(kv, 'q', { visibilityTimeout: 1 });
-  await jobs.push(1, { removeOnComplete: true });
-  expect(await jobs.take({ timeout: 1 })).toMatchObject({ value: 1 });
-  expect(warnings).toEqual([
-    'queue has no option "visibilityTimeout"',
-    'push has no option "removeOnComplete"',
-    'take has no option "timeout"',
-  ]);
-});
-
-it('an unknown option whose name only starts or ends like a rejected one causes just a warning', async () => {
-  await using cluster = await KvCluster.start(['a']);
-  const warnings = collectWarnings();
-  const kv = cluster.kv();
-  await queue(kv, 'q').push(1, { account: 1, country: 1 });
-  await counter(kv, 'c').reset({ topic: 1 });
-  await rateLimit(kv, 'r', { limit: 1, windowMs: 1, keyboard: 1 });
-  expect(warnings).toHaveLength(4);
-});
-
 it('job values and election values must be plain data, and the error names the part that is not', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
@@ -166,26 +130,14 @@ it('job values and election values must be plain data, and the error names the p
   await expect(elect(kv, 'e', { value: { id: 1n } })).rejects.toThrow(': value.id is a BigInt');
 });
 
-it('methods can be passed as callbacks, and accept the options of a related call', async () => {
+it('push works as the callback of map, nack as that of catch, and release as a listener', async () => {
   await using cluster = await KvCluster.start(['a']);
-  collectWarnings();
-  const options = { ackWithinMs: 60_000 };
-  const jobs = queue(cluster.kv(), 'q', options);
-  const results = ['message-7', 7, true, [1], new Date(), { value: 1, count: 2, results: [], success: true }];
-  await Promise.all(results.map(String).map(jobs.push, jobs));
+  const jobs = queue(cluster.kv(), 'q');
+  await Promise.all(['a', 'b'].map(jobs.push, jobs));
   const failure = Object.assign(new Error('busy'), { retryAfter: 5 });
   const { nack } = await jobs.take();
   expect(await Promise.reject(failure).catch(nack)).toBe(true);
-  for (const result of results) {
-    const job = await jobs.take();
-    expect(await job.extend(options)).toBe(true);
-    expect(await Promise.resolve(result).then(job.ack)).toBe(true);
-  }
-  expect(await jobs.size(options)).toBe(0);
-
-  const lockOptions = { ttlMs: 5_000, timeoutMs: 5_000 };
-  await (await lock(cluster.kv(), 'l', lockOptions)).release(lockOptions);
+  await (await lock(cluster.kv(), 'l')).release('SIGTERM', 15);
   await using held = await tryLock(cluster.kv(), 'l');
   expect(held).not.toBeNull();
-  expect(await recipes.leaderOf(cluster.kv(), 'e', lockOptions)).toBeNull();
 });

@@ -114,8 +114,7 @@ async function handleOf(
   const service = await remoteService(membership, options);
   const { client, renewer } = membership;
   // `stop` is often passed to `process.once`, which calls it with the name and number of a signal.
-  const stop = async (how?: StopOptions): Promise<void> =>
-    membership.stop((how?.constructor?.name === 'Object' && stopRules.check(how)) || {});
+  const stop = async (how?: StopOptions): Promise<void> => membership.stop(stopRules.ofListener(how) ?? {});
   const joined = { stop, closed: membership.closed, [Symbol.asyncDispose]: () => stop() };
   const node = {
     apply: client.apply.bind(client),

@@ -11,11 +11,9 @@ const signal = none.with({
   types: { signal: (value) => (typeof (value as AbortSignal).aborted === 'boolean' ? undefined : 'an AbortSignal') },
 });
 
-const call = signal.with({
-  types: { timeoutMs: 'number' },
-  // Reject a callback argument, because it would never be called.
-  isRequest: (argument) => typeof argument === 'function',
-});
+const call = signal.with({ types: { timeoutMs: 'number' } });
+
+const useTxn = 'conditions belong in the transaction: kv.txn({ if, then })';
 
 const sessionCommand = new OptionRules({
   call: 'session',
@@ -36,17 +34,15 @@ const apply = call.with({
     trace: 'unknown',
     requestId: 'unknown',
   },
-  rejects: { dryRun: 'it would write nevertheless', if: 'conditions belong in the transaction: kv.txn({ if, then })' },
+  rejects: { dryRun: 'it would write nevertheless', if: useTxn, guard: useTxn },
 });
 
-const read: OptionRules = call.with({
+const read = call.with({
   types: {
     consistency: (value) =>
       consistencies.includes(value) ? undefined : `one of ${consistencies.join(', ')}. ${consistencyAdvice}`,
     maxStalenessMs(value, { consistency }) {
-      if (consistency === 'local') {
-        read.warn('local', "ignores maxStalenessMs, because a local read has no bound. Use consistency 'bounded'");
-      }
+      if (consistency === 'local') return "left out of a local read, which has no bound. Use consistency 'bounded'";
       return Number.isNaN(Number(value)) ? 'a number' : undefined;
     },
     minIndex: 'number',

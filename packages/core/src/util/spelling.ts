@@ -5,7 +5,7 @@ function lowerCaseOf(name: string): string {
 }
 
 /** The name in lower case, without separators and without a unit of time: `TTL_ms` gives `ttl`. */
-export function plainName(name: string): string {
+function plainName(name: string): string {
   return lowerCaseOf(name).replace(unit, '');
 }
 

@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
-import { collectWarnings, outcomeOf } from '../../../../tooling/vitest/option-warnings.ts';
+import { outcomeOf } from '../../../../tooling/vitest/option-warnings.ts';
 import { KvClient } from '../../src/index.ts';
 
 const { signal } = new AbortController();
@@ -70,32 +70,20 @@ describe('a wrong argument is rejected before anything is sent', () => {
     );
   });
 
-  it.each([
-    'ttl',
-    'TTL',
-    'ttl_ms',
-    'ttlms',
-    'tllMs',
-    'ttlSeconds',
-    'ex',
-    'PX',
-    'expire',
-    'expiresIn',
-    'expires_at',
-    'maxAge',
-  ])('when set is given the option %s, with an error that suggests ttlMs', (name) =>
-    expectRejected((kv) => kv.set('k', 1, { [name]: 1 }), "did you mean 'ttlMs'?"),
+  it.each(['ttl', 'TTL', 'ttl_ms', 'ttlms', 'tllMs', 'ttlSeconds'])(
+    'when set is given the option %s, with an error that suggests ttlMs',
+    (name) => expectRejected((kv) => kv.set('k', 1, { [name]: 1 }), "did you mean 'ttlMs'?"),
   );
 
   it.each([
-    [(kv) => kv.set('k', 1, { leaseId: '1' }), "did you mean 'lease'?"],
+    [(kv) => kv.set('k', 1, { leaseId: '1' }), 'It takes { ttlMs, lease'],
     [(kv) => kv.set('k', 1, 60), 'was given 60, but options must be an object'],
     [(kv) => kv.set('k', 1, { version: 0 }), 'use cas'],
     [(kv) => kv.set('k', 1, { NX: true }), 'use cas'],
     [(kv) => kv.set('k', 1, { expect: { version: 0 } }), 'use cas'],
     [(kv) => kv.set('k', 1, 'EX', 60), 'an argument too many'],
     [(kv) => kv.set('k', 1, { forward: 'no' }), 'as forward, which must be a boolean'],
-    [(kv) => kv.delete('k', { version: 3 }), "did you mean 'expect'?"],
+    [(kv) => kv.delete('k', { version: 3 }), 'give expect'],
     [(kv) => kv.deleteRange({ prefix: 'a' }, { limit: 1 }), 'the first argument selects the keys'],
     [(kv) => kv.set('k', 1, { dry_run: true }), 'it would write nevertheless'],
     [(kv) => kv.get('k', { revison: 1 }), "did you mean 'revision'?"],
@@ -131,87 +119,39 @@ describe('a wrong argument is rejected before anything is sent', () => {
   });
 });
 
-describe('a harmless unknown property', () => {
-  it('gets one warning per method and name', async () => {
-    const warnings = collectWarnings();
-    const { kv } = new LoneMap();
-    const extras = { user: {}, team: 'a', request: {}, tracer: {}, traceId: 'x', params: {}, startedAt: 1 };
-    const context = { ...extras, signal, requestId: 'r', ttl: undefined };
-    for (const value of [1, 2, Buffer.from('x')]) await kv.set('k', value, context);
-    expect(warnings.splice(0)).toEqual(Object.keys(extras).map((name) => `set has no option "${name}"`));
-    for (const _ of [1, 2]) expect(await kv.get('k', { user: {}, requestId: 'r' })).not.toBeNull();
-    expect(warnings).toEqual(['get has no option "user"', 'get has no option "requestId"']);
-  });
+describe('a call does not run without a part of what it was given', () => {
+  const page = { prefix: 'k', limit: 1, timeoutMs: 9_000 };
 
-  it('causes no more warnings after the first 32, while invalid options are still rejected', async () => {
-    const warnings = collectWarnings();
-    const { kv } = new LoneMap();
-    for (let i = 0; i < 100; i++) await kv.revision({ [`field${i}`]: 1 });
-    expect(warnings).toHaveLength(32);
-    await expect(kv.revision({ minIndex: 'x' })).rejects.toMatchObject({ details: { option: 'minIndex' } });
-  });
-
-  it('does not prevent passing an entry from get() to setMany, cas or expect', async () => {
-    const warnings = collectWarnings();
-    const { kv } = new LoneMap();
-    await kv.set('k', 1, { ttlMs: 1_000 });
-    const entry = await kv.get('k');
-    expect(await kv.setMany([{ ...entry, key: 'copy' }])).toMatchObject([{ status: 'fulfilled' }]);
-    expect(await kv.cas('k', entry, 1)).toMatchObject({ ok: true });
-    expect(await kv.cas('k', entry, 2, { ttlMs: 1_000 })).toMatchObject({ ok: false });
-    expect(await kv.delete('k', { expect: entry })).toMatchObject({ ok: false });
-    expect(warnings).toEqual([
-      'an entry of setMany has no option "lease"',
-      'an entry of setMany has no option "version"',
-    ]);
-  });
-
-  it('does not change the comparison operator that cas was given', async () => {
-    const { kv } = new LoneMap();
-    await kv.set('k', 1);
-    expect(await kv.cas('k', { value: 1, op: '!=' }, 2)).toMatchObject({ ok: false });
-  });
-});
-
-describe('a call with a surplus argument that is safe to ignore', () => {
-  const options = { ttlMs: 60_000, timeoutMs: 9_000 };
-  const page = { prefix: 'k', limit: 1, reverse: true, timeoutMs: 9_000 };
+  it.each(Object.keys(leading))('%s throws for an unknown option', (method) =>
+    expectRejected((kv) => kv[method](...leading[method], { seconds: 60 }), "'seconds'"),
+  );
 
   it.each([
-    [(kv) => kv.get('k1', options), { value: 1 }],
-    [(kv) => kv.get('k1', { timeout: 500, retries: 3 }), { value: 1 }],
-    [(kv) => kv.get('k1', { consistency: 'local', maxStalenessMs: '100' }), { value: 1 }],
-    [(kv) => kv.get('k1', signal), { value: 1 }],
-    [(kv) => Promise.all(['k1', 'k2'].map(kv.get, kv)), [{ value: 1 }, { value: 2 }]],
-    [(kv) => kv.count(page), 2],
-    [(kv) => kv.range(page, page), { entries: [{ value: 2 }] }],
-    [(kv) => kv.range({ order: 'asc', offset: 0 }), { entries: [{ value: 1 }, { value: 2 }] }],
-    [(kv) => kv.range(''), { entries: [{ value: 1 }, { value: 2 }] }],
-    [(kv) => kv.delete('k1', options), { existed: true }],
-    [(kv) => kv.set('k1', 3, { nx: false, overwrite: true, forward: 1 }), { existed: true }],
-    [(kv) => kv.set('k1', 3, { ttl: 60, ttlMs: 60_000 }), { existed: true }],
-    [(kv) => kv.setMany([{ key: 'k1', value: 3, ttlMs: 60_000 }], options), [{ status: 'fulfilled' }]],
-    [(kv) => kv.txn({ then: [{ type: 'set', key: 'k1', value: 3, ttlMs: 60_000 }] }, options), { ok: true }],
-    [async (kv) => kv.cas('k1', await kv.set('k1', 3), 4), { ok: true }],
-    [async (kv) => kv.revoke((await kv.grant(options)).id, options), { existed: true }],
-  ])('returns its normal result, and does not warn twice: %s', async (call, result) => {
-    const warnings = collectWarnings();
-    for (const _ of [1, 2]) {
-      const { kv } = new LoneMap();
-      await kv.set('k1', 1);
-      await kv.set('k2', 2);
-      warnings.length = 0;
-      expect({ result: await call(kv) }).toMatchObject({ result });
-    }
-    expect(warnings).toEqual([]);
-  });
+    [(kv) => kv.get('k', { consistency: 'local', maxStalenessMs: 100 }), "Use consistency 'bounded'"],
+    [(kv) => kv.get('k', signal), 'an AbortSignal, but options must be an object'],
+    [(kv) => kv.count(page), "no option 'limit'"],
+    [(kv) => kv.range({ prefix: 'a' }, { prefix: 'b' }), 'the first argument selects the keys'],
+    [(kv) => kv.set('k', 3, { forward: 1 }), 'must be a boolean'],
+    [(kv) => kv.set('k', 3, { ttl: 60, ttlMs: 5 }), "did you mean 'ttlMs'?"],
+    [(kv) => kv.setMany([{ key: 'k', value: 3, ttlMs: 5 }], { ttlMs: 60_000 }), 'one expiry for all entries'],
+    [(kv) => kv.setMany([{ key: 'k', value: 3, version: 1 }]), "no option 'version'"],
+  ])('%s throws', expectRejected);
+});
 
-  it('accepts ex: 0, but still rejects ex: 60, which asks for an expiry', async () => {
-    collectWarnings();
-    const { kv } = new LoneMap();
-    await kv.set('k', 1, { ex: 0 });
-    await expect(kv.set('k', 1, { ex: 60 })).rejects.toThrow("did you mean 'ttlMs'?");
-  });
+it('a method works as the callback of map', async () => {
+  const { kv } = new LoneMap();
+  await kv.set('k', 1);
+  expect(await Promise.all(['k', 'other'].map(kv.get, kv))).toMatchObject([{ value: 1 }, null]);
+});
+
+it('an entry from a read, or a comparison, is an expectation', async () => {
+  const { kv } = new LoneMap();
+  await kv.set('k', 1, { ttlMs: 1_000 });
+  const entry = await kv.get('k');
+  expect(await kv.cas('k', { value: 1, op: '!=' }, 2)).toMatchObject({ ok: false });
+  expect(await kv.cas('k', entry, 1)).toMatchObject({ ok: true });
+  expect(await kv.cas('k', entry, 2, { ttlMs: 1_000 })).toMatchObject({ ok: false });
+  expect(await kv.delete('k', { expect: entry })).toMatchObject({ ok: false });
 });
 
 describe('a value', () => {
@@ -293,13 +233,4 @@ it.each([
   [{ expiresIn: 60 }, 'expiresIn'],
 ])('setMany rejects an entry with %j', (fields, message) =>
   expectRejected((kv) => kv.setMany([{ key: 'k', value: 1, ...fields }]), message),
-);
-
-it.each([{ guard: { key: 'k', version: 1 } }, { expect: 1 }])(
-  "txn accepts the extra options %j when the transaction's `if` already has the same condition",
-  async (options) => {
-    const apply = vi.fn().mockRejectedValue(new Error('sent'));
-    const txn = { if: [{ key: 'k', version: 1 }], then: [{ type: 'delete', key: 'k' }] };
-    await expect(new KvClient({ apply }).txn(txn, options)).rejects.toThrow(/^sent$/);
-  },
 );

@@ -1,7 +1,14 @@
 /** TLS 1.3 with a pre-shared key from the cluster secret: encryption and integrity without certificates. */
 import { hkdfSync } from 'node:crypto';
 import type { ConnectionOptions, TlsOptions } from 'node:tls';
-import type { TransportSettings } from './options.js';
+import type { TlsOptions as CertificateOptions } from '@raft/core';
+
+/** The settings of a transport that decide its keys. */
+export interface KeySettings {
+  readonly clusterSecret?: string | undefined;
+  readonly previousClusterSecrets: readonly string[];
+  readonly tls?: CertificateOptions;
+}
 
 /** One secret, and what is derived from it. */
 export interface ClusterKey {
@@ -15,7 +22,7 @@ export interface ClusterKey {
 const policy = { minVersion: 'TLSv1.3', ciphers: 'TLS_AES_128_GCM_SHA256' } as const;
 
 /** The current secret first, then the previous ones. Empty without a secret. */
-export function keysOf({ clusterSecret, previousClusterSecrets }: TransportSettings): readonly ClusterKey[] {
+export function keysOf({ clusterSecret, previousClusterSecrets }: KeySettings): readonly ClusterKey[] {
   if (clusterSecret === undefined) return [];
   return [clusterSecret, ...previousClusterSecrets].map(withoutLineEnds).map((secret) => ({
     secret,
@@ -30,7 +37,7 @@ export function withoutLineEnds(secret: string): string {
 }
 
 /** Whether the secret encrypts. With certificates, it only authenticates. */
-export function isKeyed({ clusterSecret, tls }: TransportSettings): boolean {
+export function isKeyed({ clusterSecret, tls }: KeySettings): boolean {
   return clusterSecret !== undefined && tls === undefined;
 }
 

@@ -3,9 +3,13 @@
 import { RaftError } from '@raft/core';
 import { isLoopbackHost } from '@raft/core/extensions';
 import type { Carrier } from './carrier.js';
-import { isKeyed, withoutLineEnds } from './keys.js';
-import type { TransportSettings } from './options.js';
+import { isKeyed, type KeySettings, withoutLineEnds } from './keys.js';
 import { verifiesDiallers } from './tls.js';
+
+interface PortSettings extends KeySettings {
+  readonly host: string;
+  readonly allowUnauthenticated: boolean;
+}
 
 /** A shorter secret can be found by trying, from one recorded handshake. */
 const minSecretLength = 16;
@@ -17,7 +21,7 @@ const makeSecret = 'Make a secret with `openssl rand -base64 32`, and give the s
 const isSecret = (value: unknown): boolean => typeof value === 'string' && withoutLineEnds(value) !== '';
 
 /** Each completes "the transport cannot use …", and quotes no secret. */
-export function protectionProblems(settings: TransportSettings): string[] {
+export function protectionProblems(settings: PortSettings): string[] {
   const { clusterSecret, previousClusterSecrets: previous, allowUnauthenticated } = settings;
   if (clusterSecret !== undefined && !isSecret(clusterSecret)) {
     return ['an empty clusterSecret, or one that is not a string'];
@@ -30,7 +34,7 @@ export function protectionProblems(settings: TransportSettings): string[] {
   return isLoopbackHost(settings.host) ? [] : exposures(settings);
 }
 
-function exposures({ host, clusterSecret, tls, allowUnauthenticated }: TransportSettings): string[] {
+function exposures({ host, clusterSecret, tls, allowUnauthenticated }: PortSettings): string[] {
   // A secret would not help: whoever is on the way can end both TLS connections, and pass its proofs on.
   if (tls?.skipVerify && !allowUnauthenticated) {
     return [
@@ -49,7 +53,7 @@ function exposures({ host, clusterSecret, tls, allowUnauthenticated }: Transport
 }
 
 /** Throws `RAFT_INVALID_CONFIG` if the secret would leave the traffic of `carrier` readable. */
-export function requireEncryption(carrier: Carrier, settings: TransportSettings): void {
+export function requireEncryption(carrier: Carrier, settings: PortSettings): void {
   if (!isKeyed(settings) || carrier.encryptsWithKey === true) return;
   const next = 'Make its dial use the argument key, and set encryptsWithKey: see docs/guides/own-parts.md#a-transport';
   throw new RaftError('RAFT_INVALID_CONFIG', `the transport's carrier cannot encrypt with clusterSecret. ${next}`);
