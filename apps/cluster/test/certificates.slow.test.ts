@@ -13,7 +13,7 @@ import { inFolder } from './programs.ts';
 import { filesOf, wire } from './wires.ts';
 
 /** A machine that has other things to do is not to look like a leader that was lost. */
-const patient = { election_timeout_min: 3_000, election_timeout_max: 6_000 };
+const patient = { election_timeout_min: '3s', election_timeout_max: '6s' };
 
 test.each(['grpc+tls', 'tcp+tls'])(
   'a cluster goes over to another authority and new certificates without losing a write or its leader, over %s',

@@ -42,7 +42,7 @@ async function foundCluster(name: string): Promise<void> {
   }
 }
 
-const quick = { heartbeat_interval: 100, election_timeout_min: 1_000, election_timeout_max: 2_000 };
+const quick = { heartbeat_interval: '100ms', election_timeout_min: '1s', election_timeout_max: '2s' };
 
 /** Each with an address of its own and all on one port, as pods are. */
 async function sixMembers(): Promise<MemberConfig[]> {

@@ -15,9 +15,9 @@ import { wire } from './wires.ts';
 const rounds = Number(process.env.RAFT_KILL_ROUNDS ?? 4);
 const writers = 6;
 const quick = {
-  heartbeat_interval: 50,
-  election_timeout_min: 300,
-  election_timeout_max: 600,
+  heartbeat_interval: '50ms',
+  election_timeout_min: '300ms',
+  election_timeout_max: '600ms',
   snapshot_threshold: 100,
   snapshot_min_bytes: 0,
   trailing_logs: 20,

@@ -110,8 +110,8 @@ async function readSources(
     new Normalizer(layer, context).normalized(kind),
   );
   const sectionValues = readSections(sources, sections, context);
-  reportNearMisses(env, context.usedVariables, report);
   const named = withMetricsPrefix(withPeerIds(merged(layers), report));
+  reportNearMisses(env, context.usedVariables, named, report);
   const given = await withSecretFiles(withBindDefault(named), report);
   return {
     given,

@@ -9,7 +9,7 @@ import { fileWith } from './support/files.js';
 const textWith = (token: string, beat: number): string => `
   consensus:
     node_id: a
-    raft: { heartbeat_interval: ${beat} }
+    raft: { heartbeat_interval: ${beat}ms }
     transport: { type: memory }
     storage: { type: memory }
     security: { cluster_secret: known to every node }

@@ -51,6 +51,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'security/src/tls/withdrawals.ts': ['crlFile', 'caFile'],
   'storage-level/src/make-database.ts': ['levelStorage'],
   'wire/src/transport/entrance.ts': ['admitTimeoutMs'],
+  'wire/src/transport/protection.ts': ['encryptsWithKey'],
 };
 
 /** The strings of a file that are sentences, with `X` for what is filled in. */

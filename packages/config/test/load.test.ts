@@ -130,7 +130,7 @@ describe('several sources', () => {
   });
 
   it('configuration from a file silently overridden by defaults: the values of an earlier file are kept', async () => {
-    const file = fileWith('consensus: { node_id: a, raft: { pre_vote: false, heartbeat_interval: 100 } }');
+    const file = fileWith('consensus: { node_id: a, raft: { pre_vote: false, heartbeat_interval: 100ms } }');
     const config = await load([file, { raft: { check_quorum: false } } as Config], { RAFT_RAFT__TRAILING_LOGS: '7' });
     expect(config.raft).toMatchObject({
       pre_vote: false,

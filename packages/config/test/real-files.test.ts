@@ -119,22 +119,55 @@ describe('a file is rejected, with its line and the cause,', () => {
   });
 });
 
-describe('a value is kept, with a warning,', () => {
+describe('a value whose meaning is in doubt is an error', () => {
+  const errorOf = async (env) => (await rejectionOf(fileWith(clean), { env })).message;
+
   it('if it is $NAME without braces', async () => {
     const text = `${clean}  storage: { path: ~/data }\n  admin_api:\n    enable_auth: true\n    api_key: $ADMIN_KEY\n`;
-    const { config, warnings } = await load(text, { env: { HOME: '/home/me' } });
-    expect(config.storage.path).toBe(join('/home/me', 'data'));
-    expect(warnings).toEqual(like('8: admin_api.api_key is taken as literal text, but should use ${ADMIN_KEY}'));
-    expect((await load(text.replace('$ADMIN_KEY', '$hunter2'))).warnings).toEqual(like('should use ${NAME}'));
-    expect((await load(text.replace('$ADMIN_KEY', 'pa$sword'))).warnings).toEqual([]);
+    expect(await errorsOf(text)).toEqual(
+      like('8: admin_api.api_key is taken as literal text, but must use ${ADMIN_KEY}'),
+    );
+    expect(await errorsOf(text.replace('$ADMIN_KEY', '$hunter2'))).toEqual(like('must use ${NAME}'));
+    expect(await errorsOf(`${clean}  storage: { path: $DATA/raft }`)).toEqual(like('must use ${DATA}'));
+    const { config, warnings } = await load(text.replace('$ADMIN_KEY', 'pa$sword'), { env: { HOME: '/home/me' } });
+    expect([config.storage.path, warnings]).toEqual([join('/home/me', 'data'), []]);
   });
 
-  it('if a bare number looks like seconds', async () => {
-    const raft = '  raft: {heartbeat_interval: 1, election_timeout_min: 5, election_timeout_max: 10}\n';
-    const { config, warnings } = await load(clean + raft);
-    expect(config.raft).toMatchObject({ heartbeat_interval: 1, election_timeout_min: 5, election_timeout_max: 10 });
-    expect(warnings).toEqual(like('is 1, which is read as milliseconds', '5ms, or 5s for seconds', '10ms, or 10s'));
-    expect((await load(`${clean}  raft: { heartbeat_interval: 20, election_timeout_min: 150 }`)).warnings).toEqual([]);
+  it('if a duration in a file or variable has no unit, unless it is 0', async () => {
+    const raft = '  raft: {heartbeat_interval: 1, election_timeout_min: "150"}\n';
+    expect(await errorsOf(clean + raft)).toEqual(like('1ms, or 1s for seconds', '150ms, or 150s for seconds'));
+    expect(await errorOf({ RAFT_BACKUP__INTERVAL: '3600000' })).toContain('must have a unit');
+    expect((await load(`${clean}  raft: { snapshot_interval: 0 }`)).config.raft.snapshot_interval).toBe(0);
+  });
+
+  it('if the interval of backups in code could be seconds', async () => {
+    const loadWith = (interval) =>
+      loadConfig([fileWith(clean), { raft: { heartbeat_interval: 20 }, backup: { interval } }], { env: {} });
+    await expect(loadWith(3_600)).rejects.toThrow('3600ms, or 3600s for seconds');
+    const { config } = await loadWith(3_600_000);
+    expect([config.raft.heartbeat_interval, config.backup.interval]).toEqual([20, 3_600_000]);
+  });
+
+  it.each([
+    ['"/data"', 'includes its quotation marks'],
+    ['/data/raft ', 'begins or ends with white space'],
+  ])('if a new path is %j', async (path, expected) => {
+    expect(await errorOf({ RAFT_STORAGE__PATH: path })).toContain(`storage.path ${expected}`);
+  });
+
+  it('if a variable misses the path of the store, and nothing else sets it', async () => {
+    const env = { RAFT_STORAGE_PATH: '/data' };
+    expect(await errorOf(env)).toContain('must be named RAFT_STORAGE__PATH');
+    expect((await load(`${clean}  storage: { path: /data }`, { env })).warnings).toEqual(like('is ignored'));
+  });
+});
+
+describe('a value is kept, with a warning,', () => {
+  it('if it is a path in doubt that exists', async () => {
+    const path = join(temporaryDirectory(), 'data ');
+    mkdirSync(path);
+    const { config, warnings } = await load(clean, { env: { RAFT_STORAGE__PATH: path } });
+    expect([config.storage.path, warnings]).toEqual([path, like('ends with white space')]);
   });
 
   it('if it names a directory ~ that already has data', async () => {
@@ -262,8 +295,8 @@ it('a reload logs only new warnings', async () => {
   const file = fileWith(text);
   const node = await createNode(file, { stateMachine: new Sum(), env: {}, logTo: { write: (one) => lines.push(one) } });
   onTestFinished(() => node.stop());
-  writeFileSync(file, `${text}  raft: { apply_timeout: 5 }`);
+  writeFileSync(file, `${text}health: { enabled: false }`);
   await node.reload();
   await node.reload();
-  expect(lines.filter((line) => line.includes('"warn"'))).toEqual(like('storage.type', 'raft.apply_timeout'));
+  expect(lines.filter((line) => line.includes('"warn"'))).toEqual(like('storage.type', 'health is outside consensus'));
 });

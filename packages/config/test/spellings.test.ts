@@ -32,7 +32,6 @@ const duration = (path: string) =>
       const s = ms / 1_000;
       const m = Math.floor(ms / 60_000);
       return one(
-        `${ms}`,
         `${ms}ms`,
         `${s}s`,
         `${s} s`,

@@ -1,9 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the options have variables of the configuration
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { silentLogger } from '@raft/core';
+import { storeTypesIn } from '@raft/core/internal';
 import { joinCluster } from '@raft/node';
 import { afterAll, expect, it, vi } from 'vitest';
 
@@ -32,9 +33,21 @@ it.each([
   expect(inspect(error, { depth: null })).not.toMatch(/Zk3|Qp9v|rT4w|73915/);
 });
 
-it('a dir with a variable causes a warning that names both directories', async () => {
+it.each([
+  ['${RAFT_UNSET:-store}', 'store', /the store is in \S+store, while member\.json .* in \S+:-store\}/],
+  ['.next/standalone/data', '.next/standalone/data', /the next build of Next\.js would delete the data/],
+])('no store is created in the dir %s, but one that is there opens, with a warning', async (dir, store, problem) => {
+  const options = { dir: join(folder, dir), thread: false };
+  await expect(joinCluster(options)).rejects.toThrow(problem);
+  expect(storeTypesIn(join(folder, store))).toEqual([]);
+
+  const made = join(folder, 'made');
+  const first = await joinCluster({ dir: made, thread: false });
+  await first.kv.set('key', 1).finally(() => first.stop());
+  cpSync(made, join(folder, store), { recursive: true });
+  rmSync(made, { recursive: true });
   const logger = { ...silentLogger, warn: vi.fn(), child: () => logger };
-  await using _ = await joinCluster({ dir: join(folder, '${RAFT_UNSET:-store}'), logger, ...inMemory });
-  const warning = expect.stringMatching(/the store is in \S+store, while member\.json .* in \S+:-store\}/);
-  await vi.waitFor(() => expect(logger.warn).toHaveBeenCalledWith(expect.anything(), warning));
+  await using cluster = await joinCluster({ ...options, logger });
+  expect(await cluster.kv.get('key')).toMatchObject({ value: 1 });
+  await vi.waitFor(() => expect(logger.warn).toHaveBeenCalledWith(expect.anything(), expect.stringMatching(problem)));
 });

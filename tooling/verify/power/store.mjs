@@ -83,7 +83,7 @@ async function record(storage, disk, report) {
 
 /** @param {Storage} storage @param {string} disk @param {State} state */
 async function check(storage, disk, state) {
-  const quickElection = { heartbeat_interval: 10, election_timeout_min: 50, election_timeout_max: 80 };
+  const quickElection = { heartbeat_interval: '10ms', election_timeout_min: '50ms', election_timeout_max: '80ms' };
   const { kv, stop } = await start(storage, disk, state, quickElection);
   try {
     await kv.set('after the cut', true);

@@ -27,6 +27,7 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['maxMessageBytes', 'transport.max_message_size'],
   ['maxConnections', 'transport.max_connections'],
   ['clusterSecret', 'security.cluster_secret'],
+  ['previousClusterSecrets', 'security.previous_cluster_secrets'],
   ['peerNames', 'security.peer_names'],
   ['keyPassphrase', 'security.key_passphrase'],
   ['skipVerify', 'security.skip_verify'],

@@ -1,11 +1,11 @@
-import { parseDuration } from '@raft/core/internal';
+import { catalogKey } from '../schema/catalog.js';
 import type { KeyInfo } from '../schema/key.js';
 import { isSecretsVariable, withoutCredentials } from '../values/secret.js';
 import { isQuoted } from '../values/text.js';
 import type { Environment } from './expand.js';
 import type { Finding } from './layer.js';
 
-/** A warning about a value that is valid, but probably not what was meant. The value is used as written. */
+/** A value that is valid, but probably not what was meant. It is an error, unless `severity` lets it be used as written. */
 export type Doubt = Required<Pick<Finding, 'found' | 'must'>> & Pick<Finding, 'severity'>;
 
 /** `$NAME`, `$(NAME)` and `%NAME%`, as shells, Kubernetes and Windows write variables. */
@@ -20,17 +20,24 @@ export function variableDoubt(text: string, { secret }: KeyInfo['type'], environ
   const isName = isSet || /^[A-Z_]*(KEY|TOKEN|SECRET|PASSWORD|DSN|URL)$/.test(name);
   if (secret && whole !== text && !isName) return undefined;
   const shown = secret && !isSecretsVariable(name, whole!, text) ? 'NAME' : name;
-  return { found: 'is taken as literal text', must: `use \${${shown}} if the environment variable is meant` };
+  const otherwise = secret ? 'put it into a file' : 'set it by its RAFT_ variable';
+  return {
+    found: 'is taken as literal text',
+    must: `use \${${shown}} if the environment variable is meant, or else ${otherwise}`,
+  };
 }
 
-/** A bare number is milliseconds. It is doubted if reading it as seconds comes closer to the default. */
-export function unitDoubt(value: unknown, key: KeyInfo | undefined): Doubt | undefined {
-  if (key?.type.name !== 'duration' || typeof value !== 'number' || value <= 0 || key.default === '0') return undefined;
-  if (value >= Math.max(10, parseDuration(key.default ?? '1s') / Math.sqrt(1_000))) return undefined;
-  return {
-    found: `is ${value}, which is read as milliseconds`,
-    must: `have a unit: ${value}ms, or ${value}s for seconds`,
-  };
+/** Every interval of up to a day, if it is meant as seconds. */
+const leastBackupIntervalMs = 100_000;
+
+/**
+ * People write a bare number as seconds or as milliseconds, so only a number in code may lack its unit. Even there it must
+ * not for a short `backup.interval`, which would soon rotate all earlier backups away.
+ */
+export function unitDoubt(value: unknown, key: string, isNumberInCode: boolean): Doubt | undefined {
+  if (catalogKey(key)?.type.name !== 'duration' || typeof value !== 'number' || value <= 0) return undefined;
+  if (isNumberInCode && (key !== 'backup.interval' || value >= leastBackupIntervalMs)) return undefined;
+  return { found: `is ${value}`, must: `have a unit: ${value}ms, or ${value}s for seconds` };
 }
 
 export function doubtsAboutText(text: string, { secret }: KeyInfo['type'], isFromVariable: boolean): Doubt | undefined {

@@ -1,5 +1,5 @@
 import { closestMatch } from '@raft/core/internal';
-import { isTree, keyOf } from '../path.js';
+import { isTree, keyOf, valueAt } from '../path.js';
 import { catalogKey, keyPaths } from '../schema/catalog.js';
 import type { Environment } from './expand.js';
 import type { Layer, Report } from './layer.js';
@@ -21,8 +21,19 @@ export function environmentLayer(environment: Environment): Layer {
   };
 }
 
-/** Warns of variables that set nothing, but resemble one that does. `used` are those that a file refers to. */
-export function reportNearMisses(environment: Environment, used: ReadonlySet<string>, report: Report): void {
+/**
+ * Reports variables that set nothing, but resemble one that does. `used` are those that a file refers to. It is an error if
+ * the data would lie elsewhere or unencrypted, and otherwise a warning, because the variable may be the application's.
+ */
+export function reportNearMisses(
+  environment: Environment,
+  used: ReadonlySet<string>,
+  given: Layer,
+  report: Report,
+): void {
+  const isMissed = (key = ''): boolean =>
+    /^storage\.(path|type)$|^security\.(enable_encryption|encryption_key)$/.test(key) &&
+    [key, `${key}_file`].every((one) => valueAt(given.values, one.split('.')) === undefined);
   for (const [name, text] of Object.entries(environment)) {
     if (text === undefined || !/^raft_/i.test(name) || pathOf(name) !== undefined || used.has(name)) continue;
     if (isServiceLink(name, text)) continue;
@@ -34,7 +45,13 @@ export function reportNearMisses(environment: Environment, used: ReadonlySet<str
     if (nearest === undefined && !/^(security|admin_api|etcd_api)(_|$)/.test(rest)) continue;
     const must = `be named ${nearest === undefined ? 'RAFT_<GROUP>__<KEY>' : variableOf(nearest.split('.'))}`;
     const place = { path: [], source: name, line: null, ...(nearest !== undefined && { nearest }) };
-    report({ ...place, subject: 'the variable', found: 'is ignored', must, severity: 'warning' });
+    report({
+      ...place,
+      subject: 'the variable',
+      found: 'is ignored',
+      must,
+      severity: isMissed(nearest) ? 'error' : 'warning',
+    });
   }
 }
 

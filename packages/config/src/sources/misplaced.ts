@@ -52,7 +52,7 @@ function classifySection(group: string, section: Tree): Omit<Misplaced, 'path'> 
     return isForeign ? [] : [path.slice(group.length + 1)];
   });
   if (known.length === 0) return undefined;
-  // Files of earlier releases may have a section `map` of the application's, and must still load.
+  // Many applications have a section of that name.
   if (group === 'map') return { belongs: group, severity: 'warning' };
   const isAllKnown = known.length === members.length && known.some((name) => name !== 'enabled');
   // A section with foreign keys may be the application's, but ignoring these three is too dangerous to risk.

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { isTree, type Path, pathText, type Tree } from '../path.js';
 import { catalogKey, isGroup, isInSecret } from '../schema/catalog.js';
 import type { KeyInfo } from '../schema/key.js';
@@ -76,7 +77,9 @@ export class Normalizer {
 
   #expanded(text: string, type: Type, path: Path, kind: TextKind): unknown {
     const { environment, usedVariables } = this.#context;
-    if (kind === 'file') this.#doubt(path, variableDoubt(text, type, environment));
+    // As a number or a flag, such text is invalid anyway.
+    const isText = type.read === undefined || type.form === 'text';
+    if (kind === 'file' && isText) this.#doubtAbout(text, type, path, variableDoubt(text, type, environment));
     if (kind !== 'variable' && !hasVariables(text)) return this.#text(text, type, path, kind);
     const isSpelledOut = kind !== 'variable' && /[\r\n]$/.test(text);
     const fromVariable = (value: string | undefined): string | undefined => {
@@ -100,13 +103,16 @@ export class Normalizer {
     if (type.form === 'list') return this.#listInText(withoutQuotes(text), type, path, kind);
     if (type.read !== undefined) {
       const value = type.read(withoutQuotes(text));
-      if (kind !== 'code') this.#doubt(path, unitDoubt(value, catalogKey(pathText(path))));
+      this.#doubt(path, unitDoubt(value, pathText(path), kind === 'code' && typeof given === 'number'));
       return value === text && type.form !== 'text' ? (given ?? value) : value;
     }
     const value = [clusterKey, schemaKey].includes(pathText(path)) ? text : withoutLineEnds(text);
-    this.#doubt(path, doubtsAboutText(value, type, kind === 'variable'));
+    const doubt = doubtsAboutText(value, type, kind === 'variable');
+    // A wrong secret is rejected where it is used, and one that works could otherwise not even be changed.
+    if (type.secret) this.#doubt(path, doubt && { ...doubt, severity: 'warning' });
+    else this.#doubtAbout(value, type, path, doubt);
     return type.name === 'path'
-      ? resolvedPath(value, this.#context.environment, (doubt) => this.#doubt(path, doubt))
+      ? resolvedPath(value, this.#context.environment, (doubt) => this.#doubt(path, { ...doubt, severity: 'warning' }))
       : value;
   }
 
@@ -157,9 +163,16 @@ export class Normalizer {
     }
   }
 
+  /** A value that stored data may depend on stays in use, with a warning. */
+  #doubtAbout(text: string, type: Type, path: Path, doubt: Doubt | undefined): void {
+    if (doubt === undefined) return;
+    const isInUse = type.name === 'path' ? existsSync(text) : [clusterKey, schemaKey].includes(pathText(path));
+    this.#doubt(path, isInUse ? { ...doubt, severity: 'warning' } : doubt);
+  }
+
   #doubt(path: Path, doubt: Doubt | undefined): void {
     if (doubt !== undefined) {
-      this.#context.report({ severity: 'warning', ...doubt, path, ...this.#layer.originOf(path) });
+      this.#context.report({ ...doubt, path, ...this.#layer.originOf(path) });
     }
   }
 

@@ -1,3 +1,4 @@
+import { resolve, sep } from 'node:path';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError, RaftNode } from '@raft/core';
 import { storeTypesIn } from '@raft/core/internal';
@@ -32,18 +33,19 @@ export class DirectoryGuard {
 
   async start(): Promise<void> {
     const isNew = this.#isNew();
-    this.#warnOfExpandedDir();
+    this.#checkPlace(isNew);
     await this.check();
     await this.#node.start();
     if (isNew) this.record();
   }
 
-  /** Only the store's path expands `${…}`. Nothing is moved, because the member would then start without its data. */
-  #warnOfExpandedDir(): void {
-    const { path } = this.#node.config.storage;
-    if (!this.#dir.includes('${') || path === this.#dir) return;
-    const what = `dir contains \${, so the store is in ${path}, while member.json and the socket are in ${this.#dir}`;
-    this.#warn(`${what}. Stop the member, and give ${path} as dir`);
+  /** No new store is created where it would be lost. An existing one opens, because the member needs its data. */
+  #checkPlace(isNew: boolean): void {
+    const { path, type } = this.#node.config.storage;
+    const problem = this.#hasDirectory() && type !== 'memory' ? problemOfPlace(this.#dir, path) : undefined;
+    if (problem === undefined) return;
+    if (isNew) throw new RaftError('RAFT_INVALID_CONFIG', problem);
+    this.#warn(problem);
   }
 
   /** Rejects if this process must not run the directory's member. It writes nothing. */
@@ -91,6 +93,17 @@ export class DirectoryGuard {
     if (this.#settings !== undefined) return this.#settings.hasOwn?.storage !== true;
     return !['postgres', 'memory'].includes(this.#node.config.storage.type);
   }
+}
+
+/** `path` is where the store is. */
+function problemOfPlace(dir: string, path: string): string | undefined {
+  // Only the store's path expands `${…}`.
+  if (dir.includes('${') && path !== dir) {
+    return `dir contains \${, so the store is in ${path}, while member.json and the socket are in ${dir}. Give ${path} as dir`;
+  }
+  if (!resolve(path).split(sep).includes('.next')) return undefined;
+  const next = 'Give an absolute dir outside the project, and move any data there while the member is stopped';
+  return `the next build of Next.js would delete the data in ${resolve(path)}. ${next}`;
 }
 
 async function storedMembers(settings: MemberSettings): Promise<number> {

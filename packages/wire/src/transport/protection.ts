@@ -38,7 +38,7 @@ function exposures({ host, clusterSecret, tls, allowUnauthenticated }: PortSetti
   // A secret would not help: whoever is on the way can end both TLS connections, and pass its proofs on.
   if (tls?.skipVerify && !allowUnauthenticated) {
     return [
-      `tls.skipVerify on host = ${host}, where anyone on the way could read the data: give the credentials a ca instead`,
+      `skipVerify on host = ${host}, where anyone on the way could read the data: give the credentials a ca instead`,
     ];
   }
   if (clusterSecret === undefined) {
