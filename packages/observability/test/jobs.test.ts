@@ -45,19 +45,19 @@ it('a member reports depth, age, failures, and overdue and missed ticks', async 
   });
 });
 
-it('a member reports the custom ids that a retention has lost', async () => {
+it('a member reports the results that a retention has lost', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
   const instrumented = instrument(cluster.nodes.get('a'));
   const mails = queue(kv, 'mail');
   await mails.setRetention({ completed: { maxCount: 10 } });
   await mails.push(1, { id: 'a' });
-  await (await mails.take()).ack();
-  await kv.setLimits({ quotaBytes: (await kv.usage()).bytes });
-  await kv.set('a', 1);
+  await (await mails.take()).ack({ result: 'x'.repeat(10_000) });
+  await kv.setLimits({ quotaBytes: (await kv.usage()).bytes + 1_000 });
+  await kv.set('a', 'x'.repeat(5_000));
   expect(await scrape(instrumented)).toMatchObject({
-    'queue_evictions_total queue="mail",part="ids"': 1,
-    'queue_evictions_total queue="mail",part="results"': 0,
+    'queue_evictions_total queue="mail",part="ids"': 0,
+    'queue_evictions_total queue="mail",part="results"': 1,
   });
 });
 
