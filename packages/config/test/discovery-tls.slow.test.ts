@@ -44,7 +44,9 @@ describe.skipIf(missing !== undefined)('with a real registry', () => {
       expect(await reach(client)).toEqual([]);
       await expect(reach({ ca_file: client.ca_file })).rejects.toThrow('request failed');
       await expect(reach({ cert_file: client.cert_file, key_file: client.key_file })).rejects.toThrow('request failed');
-      await expect(reach({ ca_file: `${client.ca_file}.absent` })).rejects.toThrow(/discovery.ca_file is .*does not exist/);
+      await expect(reach({ ca_file: `${client.ca_file}.absent` })).rejects.toThrow(
+        /discovery.ca_file is .*does not exist/,
+      );
     },
     120_000,
   );

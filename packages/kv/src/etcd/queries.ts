@@ -12,7 +12,6 @@ import type { ReadableStore } from '../store/store.js';
 import { portableOf } from '../store/value.js';
 import type { Watches } from '../watch/watches.js';
 import { compileRead } from './compile.js';
-import { keysOf } from './keys.js';
 import { asStored, failureOf, render, resultLimit } from './render.js';
 import { EtcdWatches } from './watches.js';
 

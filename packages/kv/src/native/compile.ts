@@ -1,7 +1,7 @@
 /** Compiles the commands and queries of `KvClient`, which have been checked, to the engine's operations. */
 
-import { recordOfVersion2Ack } from '../legacy/version-2-ack.js';
 import type { Condition, Expiry, Keys, Read, Step, Write } from '../engine/operations.js';
+import { recordOfVersion2Ack } from '../legacy/version-2-ack.js';
 import type { MapState } from '../map-state.js';
 import { isOfQueue, newLease, type TxnCommand, type WireCondition, type WireOperation } from '../protocol.js';
 import { compileDelivery, compileQueueStep } from '../recipes/queue/compile.js';

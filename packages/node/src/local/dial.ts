@@ -52,7 +52,13 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     if (port !== undefined) return portWire(port, events);
     const { socket, established } = connectTo(dir);
     const framed = new FramedSocket(socket, { established });
-    framed.notify({ ...hello, type: 'hello', release: releaseNumber, wasServed, canTakeOver: own.prepare !== undefined });
+    framed.notify({
+      ...hello,
+      type: 'hello',
+      release: releaseNumber,
+      wasServed,
+      canTakeOver: own.prepare !== undefined,
+    });
     void established.then((isMember) => {
       if (!isMember) return;
       own.waitsFor?.(unresponsive);

@@ -89,7 +89,8 @@ export class Reports {
         if (report !== null) calls.resolve(call, report);
         else fail(new RaftError('RAFT_CLUSTER_MISMATCH', `${id} does not know ${replica.id} as a member`));
       };
-      const failed = (): void => fail(new RaftError('RAFT_INTERNAL', `${id} has failed to make its report: see its log`));
+      const failed = (): void =>
+        fail(new RaftError('RAFT_INTERNAL', `${id} has failed to make its report: see its log`));
       if (id === replica.id) this.own(runtime, sections, { isForPeer: false }).then(done, fail);
       else peerRpc.ask(id, 'report', sections, done, failed);
     });

@@ -100,7 +100,10 @@ export const optionNamesAt = (known: number): Name[] =>
   rows.flatMap(([name, { version }]) => (version <= known ? name : []));
 
 /** The options that a caller gives. The client adds `trace` itself. */
-export const jobOptionNames = Object.keys(jobOptions).filter((name) => name !== 'trace') as readonly Exclude<Name, 'trace'>[];
+export const jobOptionNames = Object.keys(jobOptions).filter((name) => name !== 'trace') as readonly Exclude<
+  Name,
+  'trace'
+>[];
 
 /** The version of the map that these options need. They may be malformed. */
 export function optionsVersionOf(options: Fields): number {
