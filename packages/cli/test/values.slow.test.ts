@@ -79,6 +79,10 @@ describe('a value', () => {
     expect(await storedAt('v')).toBe('x');
   });
 
+  it('is refused under a key that is not UTF-8', async () => {
+    expect(await run(['put', 'caf\ufffd', '1'])).toMatchObject(failure('the key has bytes that are not UTF-8'));
+  });
+
   it('can be a dash or empty', async () => {
     expect(await run(['put', 'b', '-', '--string'], 'input')).toMatchObject({ code: 0, notes: '' });
     await run(['put', 'c', '--file', '-'], '');

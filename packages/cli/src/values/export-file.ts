@@ -6,6 +6,7 @@
 import type { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { isJsonText, type WireValue } from '@raft/kv/etcd';
+import { maxTtlMs } from '@raft/kv/internal';
 import { jsonArgument } from '../json-argument.js';
 import { keptRecordOf } from './imported-jobs.js';
 import { isEtcdKey } from './imported-sizes.js';
@@ -28,7 +29,6 @@ export interface Export {
 
 const format = 'raft-kv-export';
 const version = 1;
-const longestMs = 1e13;
 
 const lineOf = (fields: object): string => `${JSON.stringify(fields)}\n`;
 
@@ -103,14 +103,14 @@ async function jsonOf(text: string, name: string): Promise<unknown> {
 }
 
 const isAtLeast = (ms: unknown, least: number): boolean =>
-  Number.isInteger(ms) && (ms as number) >= least && (ms as number) <= longestMs;
+  Number.isInteger(ms) && (ms as number) >= least && (ms as number) <= maxTtlMs;
 
 function pairProblem(fields: Readonly<Record<string, unknown>>): string | undefined {
   const { key, value, encoding, ttlMs, ageMs, ...rest } = fields;
   if (typeof key !== 'string' || key === '' || value === undefined) return 'it must be {"key":"…","value":…}';
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined) return `the field ${unknown} cannot be imported; remove it`;
-  if (ttlMs !== undefined && !isAtLeast(ttlMs, 1)) return `ttlMs must be a whole number from 1 to ${longestMs}`;
+  if (ttlMs !== undefined && !isAtLeast(ttlMs, 1)) return `ttlMs must be a whole number from 1 to ${maxTtlMs}`;
   if (ttlMs !== undefined && isEtcdKey(key)) return "a key that only etcd's protocol can write takes no ttlMs";
   if (ageMs !== undefined && !(isAtLeast(ageMs, 0) && keptRecordOf(fields as unknown as Pair))) {
     return "ageMs must be a whole number, and is only for a completed job's record";

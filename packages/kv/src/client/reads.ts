@@ -25,6 +25,11 @@ export function pageReader<V>(
   };
 }
 
+/** A scan with wrong arguments throws where its other errors do, in the loop. */
+export async function* failedScan(error: unknown): AsyncGenerator<never, void> {
+  yield await Promise.reject(error);
+}
+
 /** Moves `options.revision` into the query. Callers may give it in either argument, but the node has no such option. */
 function resultAt<A>(node: KvNode, asked: KvQuery, options: KvReadOptions | undefined): Promise<ReadResult<A>> {
   if (options?.revision === undefined) return query<A>(node, asked, options);

@@ -142,3 +142,11 @@ it('a scan can delete each key that it gives', async () => {
   for await (const { key } of kv.scan()) await kv.delete(key);
   expect(await kv.count()).toBe(0);
 });
+
+it('a scan takes its range when it is called', async () => {
+  const { kv } = await filled(200);
+  const range = { prefix: 'p/' };
+  const entries = kv.scan(range);
+  range.prefix = 'q/';
+  expect(await all(entries)).toHaveLength(200);
+});
