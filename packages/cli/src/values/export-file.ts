@@ -5,21 +5,14 @@
 
 import type { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { isJsonText, type WireValue } from '@raft/kv/etcd';
+import { isJsonText } from '@raft/kv/etcd';
 import { maxTtlMs } from '@raft/kv/internal';
 import { jsonArgument } from '../json-argument.js';
 import { keptRecordOf } from './imported-jobs.js';
 import { isEtcdKey } from './imported-sizes.js';
+import type { Pair } from './pair.js';
 import { isSequence } from './sequence-numbers.js';
 import { ofJson } from './stored.js';
-
-export type Pair = WireValue & {
-  readonly key: string;
-  /** What was left of the key's time to live. */
-  readonly ttlMs?: number;
-  /** Only for the record of a completed job: how long before the export the job had ended. */
-  readonly ageMs?: number;
-};
 
 export interface Export {
   readonly pairs: readonly Pair[];

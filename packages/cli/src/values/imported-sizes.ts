@@ -4,7 +4,7 @@ import { invalidArgument } from '@raft/core/internal';
 import { maxKeyBytes } from '@raft/kv/internal';
 import { keys, type MapUse } from '../map.js';
 import type { Terminal } from '../output/terminal.js';
-import type { Pair } from './export-file.js';
+import type { Pair } from './pair.js';
 import { SizeLimit } from './size-limit.js';
 
 const isLongKey = (key: string): boolean => Buffer.byteLength(key) > maxKeyBytes;
