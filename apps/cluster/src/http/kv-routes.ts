@@ -137,7 +137,7 @@ function rowsOf(body: unknown): readonly Row[] {
     throw new HttpProblem('BAD_REQUEST', `a list may have at most ${maxBulkRows} rows, not ${body.length}`);
   }
   const wrong = body.findIndex((row) => typeof row?.key !== 'string' || !('value' in row));
-  if (wrong === -1) return body as readonly Row[];
+  if (wrong === -1) return body.map(({ key, value }: Row) => ({ key, value }));
   throw new HttpProblem('BAD_REQUEST', `row ${wrong} must be an object with a key and a value`);
 }
 
