@@ -17,7 +17,7 @@ export interface KvLease extends AsyncDisposable {
 /** A lease that renews itself until it is revoked. */
 export interface KvRenewedLease extends KvLease {
   /**
-   * Aborts with `RAFT_LEASE_EXPIRED` when the lease is revoked, when its node begins to stop, or shortly before it can
+   * Aborts with `RAFT_LEASE_EXPIRED` when the lease is revoked, when its node stops, or shortly before it can
    * expire because renewals fail. A process that is paused sees that late.
    */
   readonly signal: AbortSignal;
@@ -144,10 +144,11 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
   };
 
   const holding: Holding = {
-    interrupt: (reason) => {
-      if (ignoresStop) return;
+    interrupt: holdings.runs.deferred((reason: RaftError) => {
+      if (ignoresStop || ending !== undefined) return false;
       tell('ends because its process is stopping. Finish the work that it protects, and release it', reason);
-    },
+      return true;
+    }),
     isUnused: () => isRevoking,
     release: (timeoutMs) => revoke({ timeoutMs }),
     abandon: (reason) => lost(`cannot be renewed (${reason.code}). Stop the work that it protects`, reason),

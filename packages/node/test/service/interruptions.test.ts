@@ -1,5 +1,6 @@
 /** What a deploy, a pause or a crash does to work in progress. */
-import { cron, queue, withLock } from '@raft/coordination';
+import { once } from 'node:events';
+import { cron, queue, semaphore, withLock } from '@raft/coordination';
 import { describe, expect, it, vi } from 'vitest';
 import { createTestCluster } from '../../src/testing/index.ts';
 
@@ -149,6 +150,63 @@ describe('withLock', () => {
     await disturb(cluster, one);
     await cluster.advance(60_000);
     expect(await outcome).toEqual(expected);
+  });
+
+  const underLock = (kv, count) => withLock(kv, 'x', ({ signal }) => steps(kv, count, signal));
+  async function underPermit(kv, count) {
+    await using held = await semaphore(kv, 'x', { permits: 2 });
+    await steps(kv, count, held.signal);
+  }
+
+  it.each([
+    ['gives up at its signal', 'waiting', (kv) => underLock(kv, 100)],
+    ['gives up at the signal of a semaphore', 'waiting', (kv) => underPermit(kv, 100)],
+    ['ends within the first half of the stop', 'completed', (kv) => underLock(kv, 2)],
+    ['has ended before the abort', 'completed', (kv) => underLock(kv, 2).then(() => wait(kv, 2_500))],
+  ])('in a job, with a function that %s, leaves the job %s at a stop', async (_, state, handler) => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const jobs = queue(cluster.kv, 'q');
+    queue(old.kv, 'q').work(() => handler(old.kv));
+    await jobs.push(1, { attempts: 1 });
+    await cluster.advance(100);
+    await old.stop();
+    expect(await jobs.status()).toMatchObject({ [state]: 1, failures: 0 });
+  });
+
+  it('in a job is told at once if the stop releases locks early, and the job runs again', async () => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const jobs = queue(cluster.kv, 'q');
+    queue(old.kv, 'q').work(() => underLock(old.kv, 2));
+    await jobs.push(1);
+    await cluster.advance(100);
+    await old.stop({ releaseAfterMs: 1_000 });
+    expect(await jobs.status()).toMatchObject({ waiting: 1, failures: 0 });
+  });
+
+  it('in a cron run that gives up at its signal, has the run reported', async () => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const onError = vi.fn();
+    cron(old.kv, 'a', '0 3 * * *', () => underLock(old.kv, 100), { onError });
+    await cluster.advance(60_100);
+    await old.stop();
+    expect(onError.mock.calls).toEqual([[expect.objectContaining({ code: 'RAFT_STOPPED' })]]);
+  });
+
+  it('from before a job is told to stop as soon as the job has ended', async () => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const { clock } = old.kv;
+    const toldAt = withLock(old.kv, 'y', ({ signal }) => once(signal, 'abort').then(() => clock.now()));
+    await cluster.advance(100);
+    const ended = vi.fn(() => clock.now());
+    queue(old.kv, 'q').work(() => wait(old.kv, 1_000).then(ended));
+    await queue(cluster.kv, 'q').push(1);
+    await cluster.advance(100);
+    await old.stop();
+    expect(await toldAt).toBe(ended.mock.results[0].value);
   });
 
   it.each([

@@ -1,5 +1,6 @@
 import type { Clock } from '../../contracts/clock.js';
 import type { RaftError } from '../../contracts/errors.js';
+import { Runs } from './runs.js';
 
 /**
  * Something that this process holds in the cluster, such as a lease or a job.
@@ -42,6 +43,7 @@ function isOverloaded(outcome: PromiseSettledResult<unknown>): boolean {
  * @internal
  */
 export class Holdings {
+  readonly runs: Runs = new Runs();
   readonly #stopping = new AbortController();
   readonly #abortingRuns = new AbortController();
   readonly #holdings = new Set<Holding>();
@@ -106,9 +108,11 @@ export class Holdings {
     this.#isGraceful = true;
     this.#stopping.abort(reason);
     for (const holding of this.#holdings) holding.interrupt(reason);
-    if (options.timeoutMs <= 0) this.#abortingRuns.abort(reason);
+    if (options.timeoutMs <= 0) this.#abortRuns(reason);
+    // That time counts from now, so the holders must be told now.
+    if (typeof options.releaseAfterMs === 'number') this.runs.stopWaiting();
     if (this.#isEmpty()) return undefined;
-    const halfway = clock.setTimer(() => this.#abortingRuns.abort(reason), options.timeoutMs / 2);
+    const halfway = clock.setTimer(() => this.#abortRuns(reason), options.timeoutMs / 2);
     return this.#handOver(clock, options).finally(() => halfway.cancel());
   }
 
@@ -133,6 +137,11 @@ export class Holdings {
   fail(reason: RaftError): void {
     this.#isGraceful = false;
     this.end(reason);
+  }
+
+  #abortRuns(reason: RaftError): void {
+    this.#abortingRuns.abort(reason);
+    this.runs.stopWaiting();
   }
 
   async #handOver(clock: Clock, { timeoutMs, releaseAfterMs }: WindDownOptions): Promise<void> {
