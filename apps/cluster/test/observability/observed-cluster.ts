@@ -21,7 +21,7 @@ const common = {
     logging: { level: 'debug', log_raft_details: true },
   },
   // A new member gets its vote soon.
-  autopilot: { stabilization_time: 1_000 },
+  autopilot: { stabilization_time: '1s' },
 } as const;
 
 /** The example cluster with a Prometheus that looks at it and a collector of its traces; knows what it has been asked. */
