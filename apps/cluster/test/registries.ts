@@ -61,6 +61,6 @@ export const registries: Readonly<Record<string, (members: readonly MemberConfig
 
 async function selfRegistering(type: 'consul' | 'etcd'): Promise<Registry> {
   const server = await startService(type);
-  const discovery: DiscoveryConfig = { type, endpoints: [server.url], service_name: randomUUID(), ttl: 15_000 };
+  const discovery: DiscoveryConfig = { type, endpoints: [server.url], service_name: randomUUID(), ttl: '15s' };
   return { of: () => ({ ...expected, discovery }), show: nothingToDo, stop: () => server.stop() };
 }
