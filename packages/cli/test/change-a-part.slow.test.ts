@@ -68,7 +68,7 @@ it.for(hosts)(
       if ((await whyNoService(type)) !== undefined) skip();
       const server = await startService(type);
       onTestFinished(() => server.stop());
-      registries.push({ type, endpoints: [server.url] });
+      registries.push({ type, endpoints: [server.url], service_name: 'raft' });
     }
     const cluster = await withData(host);
     for (const discovery of registries) {
