@@ -20,6 +20,17 @@ async function pause(cluster, one, ms) {
 }
 
 describe('a job', () => {
+  it('is aborted by a stop without a time limit', async () => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const jobs = queue(cluster.kv, 'q');
+    queue(old.kv, 'q').work(({ signal }) => steps(old.kv, 100, signal));
+    await jobs.push(1);
+    await cluster.advance(100);
+    await old.stop({ timeoutMs: Infinity });
+    expect(await jobs.status()).toMatchObject({ waiting: 1, completed: 0 });
+  });
+
   it.each([
     ['a deploy', (_, one) => one.stop()],
     ['a pause', (cluster, one) => pause(cluster, one, 40_000)],

@@ -32,6 +32,9 @@ export interface WindDownOptions {
  */
 const releaseTimeoutMs = 2_000;
 
+/** A stop of more than a day has no real limit. Half of it would be a hang beside a handler that runs until its signal aborts. */
+const timeForRuns = (timeoutMs: number): number => (timeoutMs > 86_400_000 ? 2_500 : timeoutMs / 2);
+
 function isOverloaded(outcome: PromiseSettledResult<unknown>): boolean {
   return outcome.status === 'rejected' && Object(outcome.reason).code === 'RAFT_OVERLOADED';
 }
@@ -112,7 +115,7 @@ export class Holdings {
     // That time counts from now, so the holders must be told now.
     if (typeof options.releaseAfterMs === 'number') this.runs.stopWaiting();
     if (this.#isEmpty()) return undefined;
-    const halfway = clock.setTimer(() => this.#abortRuns(reason), options.timeoutMs / 2);
+    const halfway = clock.setTimer(() => this.#abortRuns(reason), timeForRuns(options.timeoutMs));
     return this.#handOver(clock, options).finally(() => halfway.cancel());
   }
 
