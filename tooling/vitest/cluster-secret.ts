@@ -239,11 +239,11 @@ export function testClusterSecret(make) {
       nodeTls.setDefaultCACertificates?.(authorities);
     });
     const heard: Buffer[] = [];
-    const impostor = nodeTls.createServer({ cert, key, ALPNProtocols: ['h2'] }, (socket) =>
+    const otherServer = nodeTls.createServer({ cert, key, ALPNProtocols: ['h2'] }, (socket) =>
       socket.on('error', () => {}).on('data', (chunk) => heard.push(chunk) && socket.destroy()),
     );
     const a = await start('a', { clusterSecret: after });
-    a.transport.addPeer({ id: 'b', ...(await listening(impostor)) });
+    a.transport.addPeer({ id: 'b', ...(await listening(otherServer)) });
     a.transport.send('b', confidential);
     await a.losesContact('b');
     expect(heard).toEqual([]);
