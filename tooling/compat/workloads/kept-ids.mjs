@@ -1,8 +1,19 @@
 import { completeJobs, fill, makeRoom, stepsOf } from './queue-steps.mjs';
+import { longMs } from './recipes.mjs';
+
+/** @param {import('@raft/kv').KvClient} kv @param {string} queue */
+async function keepAsPusherSays(kv, queue) {
+  const { push, deliver } = stepsOf(kv, queue);
+  await kv.set(`_coordination/queue/${queue}/keep`, longMs);
+  for (const keepMs of [undefined, 1, 2 * longMs]) {
+    await push();
+    await deliver(1, { action: 'ack', keepMs, value: 'kept' });
+  }
+}
 
 /**
  * What application version 9 of the map changed: a full map evicts results but no custom id, and rejects a push with a new id
- * before other writes.
+ * before other writes. A pusher can say how long completed jobs are kept.
  * @type {import('./index.mjs').Workload}
  */
 export const keptIds = {
@@ -18,6 +29,7 @@ export const keptIds = {
     if (rejection?.code !== 'RAFT_QUOTA_EXCEEDED') throw new Error('no new id was rejected', { cause: rejection });
     const { push } = stepsOf(kv, `${round}-ids`);
     for (const id of ['order-0', 'new', undefined]) await push({ id, isIndependent: true });
+    await keepAsPusherSays(kv, `${round}-kept`);
     await fill(kv);
     await makeRoom(kv);
     return {};

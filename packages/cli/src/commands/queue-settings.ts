@@ -5,7 +5,7 @@ import { span } from '../output/times.js';
 import { type AddSubcommand, type QueueUse, wrong } from './queue-use.js';
 
 const finishedStates = ['completed', 'dead'] as const;
-const defaultRules = { completed: 'the last 10,000, for the keepResultsMs of their workers', dead: 'all' };
+const defaultRules = { completed: 'the last 10,000, each for keepResultsMs', dead: 'all' };
 
 interface RetentionFlags {
   readonly state?: (typeof finishedStates)[number];

@@ -48,7 +48,10 @@ export interface JobOptions {
 export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff' | 'maxStalls' | 'runTimeoutMs'> {
   /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
   readonly ackWithinMs?: number;
-  /** For how long the jobs that this object completes are kept, unless the queue has a retention. Default: an hour. */
+  /**
+   * For how long completed jobs are kept, unless the queue has a retention. If the objects of the pusher and the worker
+   * both have it, the longer time counts. Default: an hour.
+   */
   readonly keepResultsMs?: number;
 }
 
@@ -167,7 +170,7 @@ export interface QueueLimits {
 
 /** Which finished jobs are kept. A limit that is left out does not apply, and the oldest jobs are deleted first. */
 export interface QueueRetention {
-  /** Null keeps the last 10,000 completed jobs, each for the `keepResultsMs` of its worker. */
+  /** Null keeps the last 10,000 completed jobs, each for `keepResultsMs`. */
   readonly completed: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
   /** Null keeps all dead letters. */
   readonly dead: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;

@@ -35,10 +35,10 @@ async function takeAsRelease(kv, ttlMs = 30_000) {
 }
 
 it('workers of an earlier and the current release share a queue, and leave nothing behind', async () => {
-  await using one = await alone({ keepResultsMs: 0 });
+  await using one = await alone();
   const { jobs, kv } = one;
   const seen = [];
-  const worker = jobs.work((job) => after(seen.push(['new', job.value]) && 10));
+  const worker = queue(kv, 'q', { keepResultsMs: 0 }).work((job) => after(seen.push(['new', job.value]) && 10));
   await jobs.pushMany(
     times(20, (i) => i),
     { each: (i) => i % 2 === 1 && { dedupeKey: `${i}`, attempts: 2 } },

@@ -133,6 +133,58 @@ it('a retention with maxAgeMs also applies to jobs that finished before setReten
   await expect(one.jobs.setRetention({ dead: { age: 1 } })).rejects.toThrow("no field 'age'");
 });
 
+describe("a pusher's keepResultsMs", () => {
+  const hourMs = 3_600_000;
+  const ways = {
+    push: (jobs) => jobs.push(1, { id: 'a' }),
+    pushMany: (jobs) => jobs.pushMany([1], { each: () => ({ id: 'a' }) }),
+    pushStep: (jobs, kv) => kv.txn({ then: [jobs.pushStep(1, { id: 'a' })] }),
+  };
+  const completed = async ({ jobs }) => (await jobs.counts()).completed;
+
+  it.each([
+    ['push', 4_000, undefined, 4_000],
+    ['pushMany', 4_000, undefined, 4_000],
+    ['pushStep', 4_000, undefined, 4_000],
+    ['push', 4_000, 1_000, 4_000],
+    ['push', 1_000, 4_000, 4_000],
+  ])('with %s and %i, and %s on the worker, keeps a job for %i ms', async (way, ofPusher, ofWorker, keptMs) => {
+    await using one = await alone({ keepResultsMs: ofWorker });
+    await ways[way](queue(one.kv, 'q', { keepResultsMs: ofPusher }), one.kv);
+    await drain(one.jobs, 1);
+    await after(keptMs - 100);
+    expect(await completed(one)).toBe(1);
+    await after(1_200);
+    expect(await completed(one)).toBe(0);
+    expect((await one.kv.range({ prefix: '' })).entries).toEqual([]);
+  });
+
+  it('keeps a custom id for longer than the default hour', async () => {
+    await using one = await alone();
+    const pusher = queue(one.kv, 'q', { keepResultsMs: 2 * hourMs });
+    await ways.push(pusher);
+    await drain(one.jobs, 1);
+    await after(1.5 * hourMs);
+    await ways.push(pusher);
+    expect(await one.jobs.size()).toBe(0);
+  });
+
+  it('goes on holding while the object pushes, at one more write in each interval', async () => {
+    await using one = await alone();
+    const pusher = queue(one.kv, 'q', { keepResultsMs: 4_000 });
+    const versions = new Set();
+    for (let i = 0; i < 40; i++) {
+      await pusher.push(i);
+      await drain(one.jobs, 1);
+      versions.add((await one.kv.get('_coordination/queue/q/keep')).version);
+      await after(250);
+    }
+    expect(versions.size).toBe(10);
+    await after(5_000);
+    expect(await completed(one)).toBe(0);
+  });
+});
+
 describe('with workers that differ in keepResultsMs', () => {
   async function completeBoth({ kv, jobs }) {
     await jobs.pushMany(['older', 'newer']);

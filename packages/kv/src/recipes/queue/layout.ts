@@ -20,6 +20,7 @@
  *     workers/W    a worker of `work`, with its settings. Only clients read it.
  *     schedules/S, schedule-values/S   a schedule, and the value of its jobs
  *     retention    for how long completed and dead jobs are kept, and how many were evicted earlier
+ *     keep         the `keepResultsMs` of the latest pusher that has one, with a lease
  *     waiters/W    an idle worker. It is woken by a change of that key.
  *     settings     pause and limits
  *     window       the recent claims, while there is a rate limit
@@ -41,6 +42,9 @@ export const jobFolders: readonly string[] = [...valueFolders, 'meta', 'attempts
 export const idSuffix = '-id';
 /** Whether a key under `results/` holds a completed job's record. The other keys there are short-lived notices. */
 export const isRecordName = (name: string): boolean => /^\d{16}(?:-id)?$/.test(name);
+
+/** @internal */
+export const keepWishKey = 'keep';
 
 export const abortPrefix = 'abort-';
 export const removalMarker = 'removed';
