@@ -132,9 +132,9 @@ export interface StopOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * After this many milliseconds, releases the locks, jobs and leases from `lock`, `take`, `grant` and similar calls,
-   * even if they are still in use. Default: never, so anything that its holder has not released within `timeoutMs` is
-   * left to expire.
+   * Releases the locks, jobs and leases from `lock`, `take`, `grant` and similar calls this many milliseconds after
+   * their signals have aborted, even if they are still in use. Default: never, so anything that its holder has not
+   * released within `timeoutMs` is left to expire.
    */
   readonly releaseAfterMs?: number;
 }

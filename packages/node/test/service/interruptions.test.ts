@@ -1,6 +1,6 @@
 /** What a deploy, a pause or a crash does to work in progress. */
 import { once } from 'node:events';
-import { cron, queue, semaphore, withLock } from '@raft/coordination';
+import { cron, lock, queue, semaphore, withLock } from '@raft/coordination';
 import { describe, expect, it, vi } from 'vitest';
 import { createTestCluster } from '../../src/testing/index.ts';
 
@@ -185,7 +185,7 @@ describe('withLock', () => {
     expect(await jobs.status()).toMatchObject({ [state]: 1, failures: 0 });
   });
 
-  it('in a job is told at once if the stop releases locks early, and the job runs again', async () => {
+  it('in a job may finish in the first half of a stop with releaseAfterMs', async () => {
     await using cluster = await start();
     const old = cluster.addProcess();
     const jobs = queue(cluster.kv, 'q');
@@ -193,7 +193,21 @@ describe('withLock', () => {
     await jobs.push(1);
     await cluster.advance(100);
     await old.stop({ releaseAfterMs: 1_000 });
-    expect(await jobs.status()).toMatchObject({ waiting: 1, failures: 0 });
+    expect(await jobs.status()).toMatchObject({ completed: 1, failures: 0 });
+  });
+
+  it.each([1, 100])('gets a lock releaseAfterMs after its holder is told, beside a job of %i s', async (seconds) => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const { clock } = cluster.kv;
+    const held = await lock(old.kv, 'y');
+    const toldAt = once(held.signal, 'abort').then(() => clock.now());
+    const takenAt = withLock(cluster.kv, 'y', () => clock.now());
+    queue(old.kv, 'q').work(({ signal }) => steps(old.kv, seconds, signal));
+    await queue(cluster.kv, 'q').push(1);
+    await cluster.advance(100);
+    await old.stop({ releaseAfterMs: 1_000 });
+    expect((await takenAt) - (await toldAt)).toBe(1_000);
   });
 
   it('in a cron run that gives up at its signal, has the run reported', async () => {

@@ -112,8 +112,6 @@ export class Holdings {
     this.#stopping.abort(reason);
     for (const holding of this.#holdings) holding.interrupt(reason);
     if (options.timeoutMs <= 0) this.#abortRuns(reason);
-    // That time counts from now, so the holders must be told now.
-    if (typeof options.releaseAfterMs === 'number') this.runs.stopWaiting();
     if (this.#isEmpty()) return undefined;
     const halfway = clock.setTimer(() => this.#abortRuns(reason), timeForRuns(options.timeoutMs));
     return this.#handOver(clock, options).finally(() => halfway.cancel());
@@ -149,6 +147,10 @@ export class Holdings {
 
   async #handOver(clock: Clock, { timeoutMs, releaseAfterMs }: WindDownOptions): Promise<void> {
     const deadline = clock.now() + timeoutMs;
+    // `releaseAfterMs` is the holders' time to react, so it counts from when they are told.
+    if (typeof releaseAfterMs === 'number') {
+      await this.#until(() => !this.runs.delaysLeases, clock, timeForRuns(timeoutMs));
+    }
     await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? timeoutMs);
     // A running task may use a lock that it took itself, so nothing is released until the tasks finish or time runs
     // out.

@@ -18,6 +18,10 @@ export class Runs {
   #waits = true;
   readonly #waiting: (() => void)[] = [];
 
+  get delaysLeases(): boolean {
+    return this.#inProgress > 0 && this.#waits;
+  }
+
   begin(): Run {
     const number = this.#started++;
     this.#inProgress++;
@@ -48,7 +52,7 @@ export class Runs {
   }
 
   #interruptLeases(): void {
-    if (this.#inProgress > 0 && this.#waits) return;
+    if (this.delaysLeases) return;
     for (const interrupt of this.#waiting.splice(0)) interrupt();
   }
 }
