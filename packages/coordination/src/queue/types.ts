@@ -49,8 +49,8 @@ export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff' | 
   /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
   readonly ackWithinMs?: number;
   /**
-   * For how long completed jobs are kept, unless the queue has a retention. If the objects of the pusher and the worker
-   * both have it, the longer time counts. Default: an hour.
+   * For how long completed jobs are kept at least, unless the queue has a retention. The longest time among the worker
+   * and the queue's recent pushers counts. Default: an hour for a worker.
    */
   readonly keepResultsMs?: number;
 }

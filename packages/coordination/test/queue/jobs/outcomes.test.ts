@@ -143,10 +143,9 @@ describe("a pusher's keepResultsMs", () => {
   const completed = async ({ jobs }) => (await jobs.counts()).completed;
 
   it.each([
-    ['push', 4_000, undefined, 4_000],
-    ['pushMany', 4_000, undefined, 4_000],
-    ['pushStep', 4_000, undefined, 4_000],
     ['push', 4_000, 1_000, 4_000],
+    ['pushMany', 4_000, 1_000, 4_000],
+    ['pushStep', 4_000, 0, 4_000],
     ['push', 1_000, 4_000, 4_000],
   ])('with %s and %i, and %s on the worker, keeps a job for %i ms', async (way, ofPusher, ofWorker, keptMs) => {
     await using one = await alone({ keepResultsMs: ofWorker });
@@ -159,22 +158,25 @@ describe("a pusher's keepResultsMs", () => {
     expect((await one.kv.range({ prefix: '' })).entries).toEqual([]);
   });
 
-  it('keeps a custom id for longer than the default hour', async () => {
+  it.each([
+    [2 * hourMs, 1.5 * hourMs],
+    [undefined, 60_000],
+  ])('of %s keeps a custom id for %i ms, although another pusher has a short one', async (keepResultsMs, laterMs) => {
     await using one = await alone();
-    const pusher = queue(one.kv, 'q', { keepResultsMs: 2 * hourMs });
+    const pusher = queue(one.kv, 'q', { keepResultsMs });
     await ways.push(pusher);
-    await drain(one.jobs, 1);
-    await after(1.5 * hourMs);
+    await queue(one.kv, 'q', { keepResultsMs: 0 }).push(2);
+    await drain(one.jobs, 2);
+    await after(laterMs);
     await ways.push(pusher);
     expect(await one.jobs.size()).toBe(0);
   });
 
-  it('goes on holding while the object pushes, at one more write in each interval', async () => {
-    await using one = await alone();
-    const pusher = queue(one.kv, 'q', { keepResultsMs: 4_000 });
+  it('goes on holding while new objects push, at one more write in each interval', async () => {
+    await using one = await alone({ keepResultsMs: 0 });
     const versions = new Set();
     for (let i = 0; i < 40; i++) {
-      await pusher.push(i);
+      await queue(one.kv, 'q', { keepResultsMs: 4_000 }).push(i);
       await drain(one.jobs, 1);
       versions.add((await one.kv.get('_coordination/queue/q/keep')).version);
       await after(250);

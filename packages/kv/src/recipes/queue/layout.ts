@@ -20,7 +20,7 @@
  *     workers/W    a worker of `work`, with its settings. Only clients read it.
  *     schedules/S, schedule-values/S   a schedule, and the value of its jobs
  *     retention    for how long completed and dead jobs are kept, and how many were evicted earlier
- *     keep         the `keepResultsMs` of the latest pusher that has one, with a lease
+ *     keep         the longest `keepResultsMs` of the recent pushers, with a lease
  *     waiters/W    an idle worker. It is woken by a change of that key.
  *     settings     pause and limits
  *     window       the recent claims, while there is a rate limit
