@@ -80,6 +80,10 @@ function findLoss(options: InspectOptions): Loss | undefined {
   const numbers = [...new Set([...logsIn(directory), ...(mark?.logs.keys() ?? []), ...named])]
     .filter((number) => number >= firstLog)
     .sort((a, b) => a - b);
+  // RocksDB's manifest gives only a lower bound for the numbers of its logs, but a store that has one always has a log.
+  if (sync && mark === undefined && firstLog > 0 && numbers.length === 0) {
+    return { what: 'the logs and SYNCED are missing', number: firstLog, length: 0 };
+  }
   for (const [position, number] of numbers.entries()) {
     const name = fileName(number, 'log');
     const log = contentOf(join(directory, name));

@@ -18,8 +18,8 @@ async function syncNames(path: string): Promise<void> {
 }
 
 /**
- * Does in Node's thread pool what RocksDB does for a write with `sync`, which its binding offers only as a blocking call:
- * it syncs every live log, and the directory once a log is new.
+ * Does in Node's thread pool what the libraries should do for a write with `sync`: it syncs every live log, and the
+ * directory once a log is new.
  */
 export class LogSyncer {
   readonly #directory: string;

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { RaftError } from '@raft/core';
 import { type LevelStorageOptions, levelStorage } from '@raft/storage-level';
@@ -113,4 +113,18 @@ it('a database that could not be written when it was opened can be opened again'
   const store = levelStorage({ database });
   await store.open();
   await store.close();
+});
+
+it.each(['leveldb', 'rocksdb'] as const)('%s notices that its logs and its sync mark are both gone', async (engine) => {
+  const path = await newPath();
+  const store = levelStorage({ path, engine });
+  // The second start moves the first write into a table.
+  for (const key of ['a', 'b']) {
+    await store.open();
+    await store.set(Buffer.from(key), Buffer.from('1'), { sync: true });
+    await store.close();
+    rmSync(join(path, 'SYNCED'));
+  }
+  for (const name of readdirSync(path)) if (name.endsWith('.log')) rmSync(join(path, name));
+  await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT', details: { lostWrites: true } });
 });

@@ -90,12 +90,19 @@ export interface DatabaseOptions {
   readonly errors: StoreErrors;
 }
 
-async function prepareFile(connection: SqliteConnection, { file, settings, errors }: DatabaseOptions): Promise<void> {
+async function prepareFile(
+  connection: SqliteConnection,
+  options: DatabaseOptions,
+  onLogNotice: () => void,
+): Promise<void> {
+  const { file, settings, errors } = options;
   await connection.exec(connectionPragmas(settings));
   const { lacksTables } = await inspect(connection, errors);
+  if ((await query(connection, sql.logNotice)).length > 0) onLogNotice();
   const mode = await pragma(connection, 'journal_mode = WAL');
   if (mode !== 'wal') throw errors.refused(`the driver cannot switch SQLite to write-ahead logging (it says ${mode})`);
   if (lacksTables) await create(connection);
+  await connection.exec(sql.dropLogNotice);
   /*
    * A crashed process may have left unsynced writes in the log. They would be read and acted on now, and lost in the
    * next power cut. A checkpoint syncs both files. It also rewrites pages that an earlier failed sync left marked as
@@ -116,11 +123,11 @@ export interface Database {
   readonly log: WriteAheadLog;
 }
 
-/** Opens and locks the file, creates what is missing, and recovers from a crash. */
-export async function openDatabase(options: DatabaseOptions): Promise<Database> {
+/** Opens and locks the file, creates what is missing, and recovers from a crash. `onLogNotice` may throw to reject the file. */
+export async function openDatabase(options: DatabaseOptions, onLogNotice: () => void): Promise<Database> {
   const connection = await options.driver.open(options.file);
   try {
-    await prepareFile(connection, options);
+    await prepareFile(connection, options, onLogNotice);
     const statements = new Statements(connection);
     const records = new Records(statements);
     await records.recover(options.errors);

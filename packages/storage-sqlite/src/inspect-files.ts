@@ -24,6 +24,8 @@ interface Loss {
   readonly isLogObsolete?: boolean;
 }
 
+const isEmpty = (path: string): boolean => (statSync(path, { throwIfNoEntry: false })?.size ?? 0) === 0;
+
 function hasLaterCommit(log: number, validFrames: number, { pageBytes }: FileHeader): boolean {
   const header = readWalHeader(log) ?? (pageBytes % 512 === 0 ? guessWalHeader(log, pageBytes) : undefined);
   return header !== undefined && new WalFrames(log, header).hasLaterCommit(validFrames);
@@ -86,8 +88,7 @@ export function inspectFiles(options: InspectOptions): void {
   if (storeTypeOfFile(descriptor) === 'lmdb') throw otherStoreType('lmdb', errors);
   const loss = confirmed(() => {
     if (fstatSync(descriptor).size < fileHeaderBytes) {
-      const hasLog = (statSync(log, { throwIfNoEntry: false })?.size ?? 0) > 0;
-      if (fstatSync(descriptor).size === 0) sideFiles.assertNew(file, hasLog ? [log] : []);
+      if (fstatSync(descriptor).size === 0) sideFiles.assertNew(file, isEmpty(log) ? [] : [log]);
       // SQLite treats a one-byte file as empty.
       else if (!existsSync(`${file}-journal`)) throw errors.corrupt('the file ends within its header');
       return undefined;
@@ -98,4 +99,19 @@ export function inspectFiles(options: InspectOptions): void {
   if (loss === undefined) return;
   sideFiles.keepCopy(log);
   if (loss.isLogObsolete === true) rmSync(log);
+}
+
+/**
+ * Returns what to do if the database shows the log notice. Call it before SQLite creates a log. With a log or a sync
+ * mark, `inspectFiles` knows better: a crash may have come before the notice was removed.
+ */
+export function logNoticeCheck({ file, sideFiles, allowsLoss }: InspectOptions): () => void {
+  const isAlone = isEmpty(`${file}-wal`) && sideFiles.readMark() === undefined;
+  const name = basename(file);
+  const loss =
+    `${name} was not closed, and ${name}-wal and ${name}-synced are missing. ` +
+    'A container must mount the whole directory, and a copy needs all files';
+  return () => {
+    if (isAlone) sideFiles.checkLoss(loss, allowsLoss);
+  };
 }

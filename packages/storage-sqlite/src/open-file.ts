@@ -4,7 +4,7 @@ import type { BatchSize, KeyRange, MaybePromise, StorageEngine, StoredRecord, St
 import { type Database, type DatabaseOptions, openDatabase } from './database.js';
 import type { SqliteConnection } from './driver.js';
 import { lacksTemporaryFile } from './errors.js';
-import { inspectFiles } from './inspect-files.js';
+import { inspectFiles, logNoticeCheck } from './inspect-files.js';
 import { checkStructure } from './reads.js';
 import type { Records } from './records.js';
 import { type Statements, sql } from './statements.js';
@@ -41,6 +41,7 @@ export class OpenFile implements SqliteFile {
   readonly #records: Records;
   readonly #log: WriteAheadLog;
   readonly #mayBlock: boolean;
+  #hasCheckpointFailed = false;
 
   private constructor({ connection, statements, records, log }: Database, sideFiles: SideFiles, options: FileOptions) {
     this.#sideFiles = sideFiles;
@@ -58,8 +59,9 @@ export class OpenFile implements SqliteFile {
     const sideFiles = new SideFiles({ mark: `${file}-synced`, lost: `${file}-lost`, errors, logger });
     let database: Database | undefined;
     try {
-      inspectFiles({ file, descriptor, sideFiles, errors, sync: settings.sync, allowsLoss });
-      database = await openDatabase(options);
+      const inspection = { file, descriptor, sideFiles, errors, sync: settings.sync, allowsLoss };
+      inspectFiles(inspection);
+      database = await openDatabase(options, logNoticeCheck(inspection));
       return new OpenFile(database, sideFiles, options);
     } catch (error) {
       try {
@@ -87,7 +89,7 @@ export class OpenFile implements SqliteFile {
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
     const commit = (): MaybePromise<boolean> => this.#records.write(ops, size);
     const committed = translateErrors(
-      this.#tracker.needsEpoch ? () => chainResult(this.#raiseEpoch(), commit) : commit,
+      this.#tracker.needsEpoch ? () => chainResult(perform(this.#beginGeneration()), commit) : commit,
       this.#explainFailure,
     );
     return chainResult(committed, (isAppended) => {
@@ -143,15 +145,26 @@ export class OpenFile implements SqliteFile {
     return this.#mayBlock ? this.#log.sync() : this.#log.syncInPoolIfSlow();
   }
 
-  #raiseEpoch(): MaybePromise<void> {
-    const read = chainResult(this.#connection.exec(sql.raiseEpoch), () => this.#statements.all(sql.epoch));
-    return chainResult(read, ([row]) => this.#tracker.epochRaised(Number(row?.schema_version)));
+  /**
+   * Raises the epoch, and leaves the log notice in the database file, while the log's first transaction removes it. So
+   * whoever replays the log no longer sees the notice, and a file that shows it has been parted from its log.
+   */
+  *#beginGeneration(): Steps {
+    yield this.#connection.exec(sql.addLogNotice);
+    // After a failed checkpoint, the log's generation goes on, and writes must not depend on another checkpoint.
+    if (!this.#hasCheckpointFailed) yield this.#checkpoint(sql.checkpoint);
+    yield this.#connection.exec(sql.dropLogNotice);
+    yield chainResult(this.#statements.all(sql.epoch), ([row]) =>
+      this.#tracker.epochRaised(Number(row?.schema_version)),
+    );
   }
 
   #checkpoint(statement: string): MaybePromise<void> {
     this.#tracker.checkpointing();
+    this.#hasCheckpointFailed = true;
     return chainResult(this.#statements.all(statement), ([row]) => {
-      if (row?.busy === 0 && row.log === row.checkpointed) this.#tracker.checkpointed();
+      this.#hasCheckpointFailed = row?.busy !== 0 || row.log !== row.checkpointed;
+      if (!this.#hasCheckpointFailed) this.#tracker.checkpointed();
     });
   }
 

@@ -42,8 +42,13 @@ export const sql = Object.freeze({
   clearBuffer: 'DELETE FROM change_buffer',
   checkpoint: 'PRAGMA wal_checkpoint(PASSIVE)',
   truncateLog: 'PRAGMA wal_checkpoint(TRUNCATE)',
-  /** Any change of the schema raises the epoch. Setting it by its pragma is forbidden in SQLite's defensive mode. */
-  raiseEpoch: 'CREATE VIEW IF NOT EXISTS new_epoch AS SELECT 1; DROP VIEW new_epoch',
+  /**
+   * Any change of the schema raises the epoch. Setting it by its pragma is forbidden in SQLite's defensive mode.
+   * The view is the *log notice*: see `OpenFile`. Earlier releases drop a view of this name at their first write.
+   */
+  addLogNotice: "CREATE VIEW IF NOT EXISTS new_epoch AS SELECT 'a log follows'",
+  dropLogNotice: 'DROP VIEW IF EXISTS new_epoch',
+  logNotice: "SELECT 1 FROM sqlite_schema WHERE name = 'new_epoch' AND sql LIKE '%a log follows%'",
   epoch: 'PRAGMA schema_version',
   integrity: 'PRAGMA integrity_check',
 });

@@ -113,6 +113,60 @@ describe('a corrupt write-ahead log', () => {
   });
 });
 
+describe('the database file without its log and sync mark', () => {
+  /** A store over a copy of the database file only. */
+  function alone({ path: original }: SqliteStorage): SqliteStorage {
+    const path = newPath();
+    cpSync(original, path);
+    const copy = sqliteStorage({ path, driver: 'better-sqlite3' });
+    onTestFinished(() => copy.close());
+    return copy;
+  }
+
+  it.each<[string, (store: SqliteStorage) => Promise<unknown>]>([
+    ['in a new store', async () => {}],
+    ['after a restart', (store) => store.close().then(() => store.open())],
+    ['after checkpoints', (store) => write(store, 70).then(() => new Promise(setImmediate))],
+    ['after a compaction', (store) => write(store, 3).then(() => store.compact())],
+  ])('is rejected, each time, if a write was synced %s', async (_, prepare) => {
+    const original = await openStore({ walCheckpointBytes: 65_536 });
+    await prepare(original);
+    await original.set(text('last'), text('value'), { sync: true });
+    const copy = alone(original);
+    await expect(copy.open()).rejects.toMatchObject(lostWrites);
+    await expect(copy.open()).rejects.toThrow('mount the whole directory');
+  });
+
+  it('opens normally only once the loss is accepted', async () => {
+    const store = alone(await killedAfter(3));
+    await store.openDamaged?.();
+    await store.close();
+    await expect(store.open()).rejects.toMatchObject(lostWrites);
+    await store.openDamaged?.();
+    await store.acceptLoss?.();
+    await store.close();
+    await alone(store).open();
+  });
+
+  it.each<[string, (store: SqliteStorage) => unknown]>([
+    ['the store', (store) => store.open().then(() => store.close())],
+    ['another program', (store) => new Database(store.path).exec('SELECT * FROM kv').close()],
+  ])('opens after %s has recovered the log', async (_, recover) => {
+    const store = await killedAfter(3);
+    await recover(store);
+    const copy = alone(store);
+    await copy.open();
+    expect(await countIn(copy)).toBe(3);
+  });
+
+  it("opens if it is SQLite's backup of a store that was killed", async () => {
+    const path = newPath();
+    const database = new Database((await killedAfter(3)).path, { readonly: true });
+    await database.backup(path).finally(() => database.close());
+    expect(await countIn(await openStore({ path }))).toBe(3);
+  });
+});
+
 describe('no loss is reported', () => {
   it.each([true, false])('for a block of unsynced writes that a power cut has left out (mark: %s)', async (hasMark) => {
     const store = await killedAfter(3, 8);

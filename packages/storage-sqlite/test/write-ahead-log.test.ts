@@ -6,6 +6,8 @@ import { sqliteError, watchedDriver } from './support/watched-driver.js';
 import { bound, logBytes, writeMuch } from './support/write-much.js';
 
 const checkpoint = 'PRAGMA wal_checkpoint(PASSIVE)';
+/** The first write to an empty log checkpoints one page. */
+const leaveLogNotice = (store) => store.set(text('first'), text('1'));
 
 describe('the write-ahead log', () => {
   it('stays bounded when the writer never yields to the event loop', async () => {
@@ -32,6 +34,8 @@ describe('the write-ahead log', () => {
   it('is checkpointed in a separate event-loop iteration, not inside a write', async () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver, walCheckpointBytes: bound });
+    await leaveLogNotice(store);
+    driver.log.length = 0;
     await store.set(text('a'), new Uint8Array(bound), { sync: true });
     expect(driver.log).not.toContain(checkpoint);
     await nextTurn();
@@ -43,6 +47,7 @@ describe('the write-ahead log', () => {
     const warnings: unknown[] = [];
     const logger: Logger = { ...silentLogger, warn: (fields) => warnings.push(fields.err) };
     const store = await openStore({ driver, walCheckpointBytes: bound, logger });
+    await leaveLogNotice(store);
     driver.before = (sql) => {
       if (sql === checkpoint) throw sqliteError('SQLITE_FULL');
     };
@@ -56,6 +61,7 @@ describe('the write-ahead log', () => {
   it('poisons the store when a checkpoint fails for another reason', async () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver, walCheckpointBytes: bound });
+    await leaveLogNotice(store);
     driver.before = (sql) => {
       if (sql === checkpoint) throw sqliteError('SQLITE_IOERR_FSYNC');
     };
