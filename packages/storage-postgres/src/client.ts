@@ -1,7 +1,13 @@
 import { Socket } from 'node:net';
-import pg, { type Client } from 'pg';
+import pg, { type Client, type CustomTypesConfig } from 'pg';
 import { targetOf } from './dsn.js';
 import type { PostgresSettings } from './options.js';
+
+/** `bytea` as a `Buffer`, and all else as text. The driver's own parsers are global, so the application may replace them. */
+const types = {
+  getTypeParser: (type: number) =>
+    type === pg.types.builtins.BYTEA ? (hex: string) => Buffer.from(hex.slice(2), 'hex') : (text: string) => text,
+} as CustomTypesConfig;
 
 /** An unconnected client, on a socket that the caller can destroy. */
 export function newClient({ dsn, tls, schema, timeoutMs }: PostgresSettings, socket = new Socket()): Client {
@@ -15,7 +21,10 @@ export function newClient({ dsn, tls, schema, timeoutMs }: PostgresSettings, soc
     keepAlive: true,
     // Send a batch's statements together, in one round trip.
     pipeline: true,
+    types,
   });
+  // No option overrides `pg.defaults.binary`.
+  Object.assign(client, { binary: false });
   client.on('error', () => {
     // Connection errors surface in the pending query, or else in the next one.
   });

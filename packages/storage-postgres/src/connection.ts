@@ -1,11 +1,11 @@
 import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SqlStep } from '@raft/core/internal';
-import type { Client, QueryConfig } from 'pg';
+import type { Client, QueryConfig, QueryResult } from 'pg';
 import { type Claimant, claimSchema } from './claim.js';
 import { newClient } from './client.js';
-import { BatchRolledBack, isConnectionProblem, isFailedCount, SessionInDoubt } from './errors.js';
-import { ownBackend } from './pooler.js';
+import { BatchRolledBack, isConnectionProblem, isFailedCount, SessionInDoubt, StandbyUnconfirmed } from './errors.js';
+import { ownBackend, pingEveryMs } from './pooler.js';
 import { prepareSchema, type StoreContext } from './schema.js';
 import type { Query } from './statements.js';
 
@@ -27,13 +27,18 @@ export class Connection {
   /** The address of the last record written. It starts as one that no row has. */
   #lastRow: unknown = '(0,0)';
   #isLost = false;
+  #isUnconfirmed = false;
+  #pendingQueries = 0;
+  #pings: NodeJS.Timeout | undefined;
 
   private constructor(context: StoreContext, owner: string) {
     this.#context = context;
     this.#owner = owner;
     this.#client = newClient(context.settings, this.#socket);
-    this.#client.once('end', () => {
-      this.#isLost = true;
+    this.#client.once('end', () => this.abandon());
+    // The commit still succeeds. The warning's code is the generic one, and its text depends on the server's language.
+    this.#client.on('notice', ({ routine }) => {
+      if (routine === 'SyncRepWaitForLSN') this.#isUnconfirmed = true;
     });
   }
 
@@ -52,9 +57,31 @@ export class Connection {
     const client = this.#client;
     const context = this.#context;
     await client.connect();
-    this.#backend = await ownBackend(client, context.settings, context.errors);
-    await prepareSchema(client, context, claimant.batches !== undefined);
+    const { pid, isPooled } = await ownBackend(client, context.settings, context.errors);
+    this.#backend = pid;
+    await prepareSchema(client, context, { isReconnect: claimant.batches !== undefined, isPooled });
     this.#batches = await claimSchema(client, claimant, context);
+    this.#requireConfirmed();
+    if (isPooled && !this.#isLost) this.#pings = setInterval(() => this.#ping(), pingEveryMs).unref();
+  }
+
+  /** A new session resolves the doubt: its claim is a later commit, which waits for the standby in turn. */
+  #requireConfirmed(): void {
+    if (this.#isUnconfirmed) throw new StandbyUnconfirmed();
+  }
+
+  /** Behind a long query, a ping would time out and end the connection. */
+  #ping(): void {
+    if (this.#pendingQueries === 0) this.#send({ text: 'SELECT 1' }).catch(() => this.abandon());
+  }
+
+  async #send(query: Query): Promise<QueryResult<Row>> {
+    this.#pendingQueries++;
+    try {
+      return await this.#client.query<Row>(query);
+    } finally {
+      this.#pendingQueries--;
+    }
   }
 
   /** The schema's batch count. */
@@ -68,7 +95,8 @@ export class Connection {
   }
 
   async query(query: Query): Promise<readonly Row[]> {
-    const { rows } = await this.#client.query<Row>(query);
+    const { rows } = await this.#send(query);
+    this.#requireConfirmed();
     return rows;
   }
 
@@ -92,12 +120,13 @@ export class Connection {
       sql.count(this.#owner, this.#batches, this.#backend),
       { text: 'COMMIT' },
     ];
-    const results = await Promise.allSettled(all.map((query) => this.#client.query(query)));
+    const results = await Promise.allSettled(all.map((query) => this.#send(query)));
     const begin = results[0];
     const count = results.at(-2);
     const commit = results.at(-1);
     const failure = results.find((result) => result.status === 'rejected');
     if (failure === undefined) {
+      this.#requireConfirmed();
       for (const result of results) {
         if (result.status === 'fulfilled') this.#lastRow = result.value.rows[0]?.ctid ?? this.#lastRow;
       }
@@ -127,6 +156,7 @@ export class Connection {
 
   abandon(): void {
     this.#isLost = true;
+    clearInterval(this.#pings);
     this.#socket.destroy();
   }
 

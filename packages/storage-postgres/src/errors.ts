@@ -28,12 +28,12 @@ export const diagnose = (error: unknown): Trouble | undefined => troubles[sqlSta
 
 /**
  * Whether the connection failed, as opposed to the operation: no response at all, a server that is starting or stopping
- * (class 08, 57P01 to 57P03), or too many connections (53300).
+ * (class 08, 57P01 to 57P03), a session that was idle for too long (57P05, 25P03), or too many connections (53300).
  */
 export function isConnectionProblem(error: unknown): boolean {
   if (error instanceof RaftError || error instanceof BatchRolledBack) return false;
   const state = sqlState(error);
-  return state === undefined || /^(08...|57P0[123]|53300)$/.test(state);
+  return state === undefined || /^(08...|57P0[1235]|25P03|53300)$/.test(state);
 }
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -45,6 +45,13 @@ export const isFailedCount = (error: unknown): boolean => sqlState(error) === '2
 export class ReadOnlySession extends Error {
   constructor() {
     super('the server makes every transaction a read-only transaction');
+  }
+}
+
+/** The server has committed, but its wait for a synchronous standby was cancelled, so a failover may undo the commit. */
+export class StandbyUnconfirmed extends Error {
+  constructor() {
+    super('the wait for the synchronous standby was cancelled');
   }
 }
 
@@ -83,6 +90,7 @@ export const isReadOnly = (error: unknown): boolean => sqlState(originOf(error))
 /** What to do about an error of the server, of the socket, or else of the TLS or password handshake. */
 function nextStep(wrapped: unknown): string {
   const error = originOf(wrapped);
+  if (error instanceof StandbyUnconfirmed) return "Check the server's standbys";
   const state = sqlState(error);
   if (state !== undefined) return nextSteps[state] ?? "Check the server's log";
   const { code = '' }: { code?: string } = Object(error);

@@ -3,6 +3,7 @@ import type { Client } from 'pg';
 import { oneValue } from './client.js';
 import { isConnectionProblem, ReadOnlySession } from './errors.js';
 import type { PostgresSettings } from './options.js';
+import { limitIdleTime } from './pooler.js';
 import { durabilitySettings, type Query, type Statements } from './statements.js';
 
 /** What all connections of an open store share. */
@@ -26,6 +27,9 @@ const enableKeepAlive = `SELECT set_config(name, value, false)
   FROM (VALUES ('tcp_keepalives_idle', '5'), ('tcp_keepalives_interval', '2'), ('tcp_keepalives_count', '3'),
     ('tcp_user_timeout', '10000')) AS wanted (name, value)
   WHERE name IN (SELECT name FROM pg_settings)`;
+
+/** The store decodes only hex, and must see the warning of a commit that no standby has confirmed. */
+const fixOutput = 'SET bytea_output = hex; SET client_min_messages = warning';
 
 /**
  * Must come before the other checks, which a lagging standby could fail for good. A read-only session is left inside its
@@ -100,10 +104,16 @@ async function addMissingKey(client: Client, { sql, errors, settings }: StoreCon
 }
 
 /** Prepares a new session to use the schema. `isReconnect`: the store is reconnecting after a lost session. */
-export async function prepareSchema(client: Client, context: StoreContext, isReconnect: boolean): Promise<void> {
+export async function prepareSchema(
+  client: Client,
+  context: StoreContext,
+  { isReconnect, isPooled }: { readonly isReconnect: boolean; readonly isPooled: boolean },
+): Promise<void> {
   const { settings, errors, sql } = context;
   await client.query(liftTimeouts);
   await client.query(enableKeepAlive);
+  if (isPooled) await limitIdleTime(client, settings);
+  await client.query(fixOutput);
   await requireWritable(client);
   await lock(client, settings);
   if (settings.sync) await requireSync(client, errors);
@@ -120,7 +130,7 @@ export async function prepareSchema(client: Client, context: StoreContext, isRec
   await client.query('SET enable_seqscan = off; SET jit = off');
   const format = await oneValue(client, `SELECT format FROM ${sql.names.state}`);
   if (format === undefined) throw errors.corrupt('the table state has lost its row');
-  if (format !== 1) throw errors.tooNew(Number(format));
+  if (format !== '1') throw errors.tooNew(Number(format));
   // Writes wait for a reconnect, so it must not wait for a dump's lock.
   if (!isReconnect) await addMissingKey(client, context);
 }

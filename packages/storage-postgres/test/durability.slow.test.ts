@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { MemoryNetwork, memoryTransport, RaftNode } from '@raft/core';
+import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runPostgresTool, type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { type CommitFault, commitProxy, serverError } from './support/commit-proxy.js';
@@ -101,6 +102,52 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
     });
   });
 
+  describe('a cancelled wait for the synchronous standby', () => {
+    const cancel = "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+    const cancelWait = () => vi.waitUntil(async () => (await ask(cancel)) !== '0', { timeout: 60_000 });
+    const nameStandby = (name: string) =>
+      ask(`ALTER SYSTEM SET synchronous_standby_names = '${name}'`, 'SELECT pg_reload_conf()');
+    /** Makes commits wait for a standby that is away. */
+    async function loseStandby(): Promise<void> {
+      onTestFinished(async () => void (await nameStandby('')));
+      await nameStandby('away');
+      await server.halt();
+      await server.start();
+    }
+
+    it('does not confirm a new session, also if the role hides warnings', async () => {
+      await ask('CREATE ROLE quiet LOGIN SUPERUSER', 'ALTER ROLE quiet SET client_min_messages = error');
+      const store = await openStore({ dsn: server.url.replace('postgres@', 'quiet@') });
+      await loseStandby();
+      const isWaiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+      const settled = vi.fn();
+      const written = store.set(text('a'), text('1')).finally(settled);
+      await cancelWait();
+      await vi.waitUntil(async () => (await ask(isWaiting)) === '1', { timeout: 60_000 });
+      expect(settled).not.toHaveBeenCalled();
+      await nameStandby('');
+      await written;
+      expect(await ask(`SELECT batches FROM ${store.schema}.state`)).toBe('1');
+    });
+
+    it('leaves the outcome of a batch unknown', async () => {
+      const store = await openStore({ timeoutMs: 3_000 });
+      onTestFinished(async () => void (await nameStandby('')));
+      await nameStandby('away');
+      // The setting takes effect a moment later, and batches succeed until then.
+      let isCancelled = false;
+      const writing = (async () => {
+        while (!isCancelled) await store.set(text('a'), text('1'));
+      })();
+      const rejected = expect(writing).rejects.toMatchObject(failure('RAFT_STORAGE_FAILED', /unknown whether/));
+      const waits = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+      await vi.waitUntil(async () => (await ask(waits)) === '1', { timeout: 60_000 });
+      isCancelled = true;
+      await cancelWait();
+      await rejected;
+    });
+  });
+
   describe('a server that goes back in time while the store is open', () => {
     const lost = failure('RAFT_STORAGE_FAILED', /lost committed batches: 1 are there instead of 2/);
 
@@ -192,6 +239,24 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
     });
   });
 
+  it("the driver's global settings and the role's format of bytes do not affect a store", async () => {
+    await ask('CREATE ROLE escaping LOGIN SUPERUSER', 'ALTER ROLE escaping SET bytea_output = escape');
+    const { BYTEA, INT4, INT8, TEXT } = pg.types.builtins;
+    for (const type of [BYTEA, INT4, INT8, TEXT]) {
+      const original = pg.types.getTypeParser(type);
+      onTestFinished(() => pg.types.setTypeParser(type, original));
+      pg.types.setTypeParser(type, (value) => ({ value }));
+    }
+    onTestFinished(() => void Object.assign(pg.defaults, { binary: false }));
+    pg.defaults.binary = true;
+    const store = await openStore({ dsn: server.url.replace('postgres@', 'escaping@') });
+    const bytes = Buffer.from([0, 92, 200, 255]);
+    await store.set(bytes, bytes);
+    await store.close();
+    await store.open();
+    expect(await store.getRange(Buffer.of(0), Buffer.of(1))).toEqual([{ key: bytes, value: bytes }]);
+  });
+
   describe.skipIf(noPooler !== undefined)('behind PgBouncer', () => {
     let pooler: Service;
     const pools = {
@@ -219,6 +284,29 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
         expect(await ask("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")).toBe('0');
       },
     );
+
+    it('the lock of a store that falls silent is released, and that of an idle one is kept', async () => {
+      const dsn = `${pooler.url}/session`;
+      const sessionOf = (schema: string) =>
+        ask(`SELECT pid FROM pg_stat_activity JOIN pg_locks USING (pid)
+          WHERE application_name = 'raft ${schema}' AND locktype = 'advisory'`);
+      const idle = await openStore({ dsn });
+      const session = await sessionOf(idle.schema);
+      expect(session).toBeDefined();
+      // Without its pings, the connection stays open and silent, as after a power cut.
+      vi.useFakeTimers({ toFake: ['setInterval'] });
+      const silent = await openStore({ dsn }).finally(() => vi.useRealTimers());
+      await silent.set(text('a'), text('1'));
+
+      await vi.waitUntil(async () => (await sessionOf(silent.schema)) === undefined, {
+        timeout: 60_000,
+        interval: 500,
+      });
+      expect(await sessionOf(idle.schema)).toBe(session);
+      // A process that was only paused goes on.
+      await silent.set(text('b'), text('2'));
+      expect(await keysIn(silent.schema)).toBe('a,b');
+    });
 
     it('in session mode, each store keeps to its schema and excludes others from it', async () => {
       const dsn = `${pooler.url}/session`;
