@@ -11,6 +11,7 @@ import {
   type RecordType,
   streamDecode,
   streamEncode,
+  TRUNCATED_RESPONSE,
 } from 'dns-packet';
 
 /** Where a DNS server listens. */
@@ -43,11 +44,14 @@ const rcodeOf = (packet: DecodedPacket): string => (packet as DecodedPacket & { 
 /** A server has responded with an error. */
 class ResponseError extends Error {}
 
+/** The largest response that needs no fragments, which many networks drop (RFC 9715). */
+const udpBytes = 1_232;
+
 /** Without EDNS (RFC 6891), Consul returns three records and does not mark the response as truncated. */
 const edns: Answer = {
   type: 'OPT',
   name: '.',
-  udpPayloadSize: 4_096,
+  udpPayloadSize: udpBytes,
   extendedRcode: 0,
   ednsVersion: 0,
   flags: 0,
@@ -61,9 +65,11 @@ const longestAttemptMs = 2_000;
 const avoidMs = 30_000;
 /** Retransmission interval of a UDP query. */
 const repeatMs = 500;
+/** How long a UDP response that may be complete waits for the one over TCP, which a firewall may drop. */
+const confirmMs = 1_000;
 
 /**
- * Queries DNS servers in turn over UDP, and over TCP if the response is truncated. Ignores every packet that does not
+ * Queries DNS servers in turn over UDP, and over TCP if the response may be truncated. Ignores every packet that does not
  * match the query.
  */
 export class Resolver {
@@ -152,16 +158,32 @@ async function query(
       : asked.name.toLowerCase() === question.name.toLowerCase();
   };
   const overUdp = await askUdp(server, encode(packet), isAnswer, signal);
-  return overUdp.flag_tc ? askTcp(server, streamEncode(packet), isAnswer, signal) : overUdp;
+  if (overUdp.flag_tc) return askTcp(server, streamEncode(packet), isAnswer, signal);
+  if (overUdp.byteLength <= udpBytes / 2) return overUdp;
+  // By default, Consul leaves out the records that do not fit, and does not mark the response as truncated.
+  const late = new AbortController();
+  const timer = setTimeout(() => late.abort(), confirmMs);
+  return askTcp(server, streamEncode(packet), isAnswer, AbortSignal.any([signal, late.signal]))
+    .catch(() => overUdp)
+    .finally(() => clearTimeout(timer));
+}
+
+type UdpResponse = DecodedPacket & { readonly byteLength: number };
+
+/** A truncated response may end within a record, so only its question is read. */
+function decodeUdp(bytes: Buffer): UdpResponse {
+  const isTruncated = (bytes.readUInt16BE(2) & TRUNCATED_RESPONSE) !== 0;
+  // Bytes 6 to 11 count the records.
+  return Object.assign(decode(isTruncated ? bytes.fill(0, 6, 12) : bytes), { byteLength: bytes.length });
 }
 
 type Check = (packet: DecodedPacket) => boolean;
 
 /** Resolves with the result of `begin`, or rejects when the signal aborts. Then `end` releases the socket. */
-function exchange(
+function exchange<T>(
   signal: AbortSignal,
-  begin: (resolve: (packet: DecodedPacket) => void, reject: (error: unknown) => void) => () => void,
-): Promise<DecodedPacket> {
+  begin: (resolve: (packet: T) => void, reject: (error: unknown) => void) => () => void,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = (): void => finish(() => reject(signal.reason));
     const finish = (settle: () => void): void => {
@@ -177,7 +199,7 @@ function exchange(
   });
 }
 
-function read(bytes: Buffer, parse: (bytes: Buffer) => DecodedPacket | null, isAnswer: Check): DecodedPacket | null {
+function read<T extends DecodedPacket>(bytes: Buffer, parse: (bytes: Buffer) => T | null, isAnswer: Check): T | null {
   try {
     const packet = parse(bytes);
     return packet !== null && isAnswer(packet) ? packet : null;
@@ -192,12 +214,12 @@ function askUdp(
   question: Buffer,
   isAnswer: Check,
   signal: AbortSignal,
-): Promise<DecodedPacket> {
+): Promise<UdpResponse> {
   return exchange(signal, (resolve, reject) => {
     const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
     socket.on('error', reject);
     socket.on('message', (bytes) => {
-      const packet = read(bytes, decode, isAnswer);
+      const packet = read(bytes, decodeUdp, isAnswer);
       if (packet !== null) resolve(packet);
     });
     let repeating: NodeJS.Timeout | undefined;
