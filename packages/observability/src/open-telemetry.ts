@@ -2,6 +2,13 @@ import type { Meter, ObservableCallback, ObservableCounter, ObservableGauge } fr
 import type { MetricDefinition, MetricName } from './catalogue.js';
 import { type Instruments, knownLabels, type Labels, type Reading } from './instruments.js';
 
+type Read = () => readonly Reading[];
+
+const nothing: Read = () => [];
+
+/** A 0 would say that a node which has failed or stopped is healthy, or does not sync its writes. */
+const keptAfterStop: ReadonlySet<string> = new Set(['health_status', 'sync_writes'] satisfies MetricName[]);
+
 /** Sends metrics to the application's OpenTelemetry SDK. */
 export class OpenTelemetryInstruments implements Instruments {
   readonly #removers: (() => void)[] = [];
@@ -15,19 +22,25 @@ export class OpenTelemetryInstruments implements Instruments {
     this.#common = common;
   }
 
-  observe(name: string, { type, help }: MetricDefinition, read: () => readonly Reading[]): void {
+  observe(name: string, { type, help }: MetricDefinition, read: Read): void {
     const options = { description: help };
     const fullName = this.#prefix + name;
     const instrument: ObservableCounter | ObservableGauge =
       type === 'counter'
         ? this.#meter.createObservableCounter(fullName, options)
         : this.#meter.createObservableGauge(fullName, options);
-    const readAll = name === ('health_status' satisfies MetricName) ? withClearedChecks(read) : read;
+    const readAll = type === 'counter' ? (from: Read) => from() : withEndedSeries(name);
+    let source = read;
     const callback: ObservableCallback = (result) => {
-      for (const { value, labels } of readAll()) result.observe(value, { ...this.#common, ...labels });
+      for (const { value, labels } of readAll(source)) result.observe(value, { ...this.#common, ...labels });
+      // Not at once: the SDK is iterating over its callbacks, and would skip the next one.
+      if (source === nothing) queueMicrotask(() => instrument.removeCallback(callback));
     };
     instrument.addCallback(callback);
-    this.#removers.push(() => instrument.removeCallback(callback));
+    // The callback stays for one more collection, which ends its series.
+    this.#removers.push(() => {
+      source = nothing;
+    });
   }
 
   counter(name: string, definition: MetricDefinition): (value: number, labels?: Labels) => void {
@@ -47,18 +60,16 @@ export class OpenTelemetryInstruments implements Instruments {
   }
 }
 
-/** Reports 0 for a check that the node no longer lists, because the SDK would repeat its last value. */
-function withClearedChecks(read: () => readonly Reading[]): () => readonly Reading[] {
-  const cleared = new Map<string | undefined, Reading>();
-  return () => {
+/** Adds a 0 for each series of a gauge that has ended since the last collection, because the SDK would repeat its last value. */
+function withEndedSeries(name: string): (read: Read) => readonly Reading[] {
+  let previous: readonly Reading[] = [];
+  const keyOf = ({ labels }: Reading): string => JSON.stringify(labels ?? {});
+  return (read) => {
     const readings = read();
-    // A node that has failed or stopped lists no check, and is not healthy for that.
-    if (readings.length === 0) return readings;
-    const all = new Map(cleared);
-    for (const reading of readings) {
-      all.set(reading.labels?.check, reading);
-      cleared.set(reading.labels?.check, { ...reading, value: 0 });
-    }
-    return [...all.values()];
+    if (readings.length === 0 && keptAfterStop.has(name)) return readings;
+    const current = new Set(readings.map(keyOf));
+    const ended = previous.filter((reading) => !current.has(keyOf(reading)));
+    previous = readings;
+    return [...readings, ...ended.map((reading) => ({ ...reading, value: 0 }))];
   };
 }
