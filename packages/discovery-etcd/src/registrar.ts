@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import type { DiscoveredNode } from '@raft/core';
 import type { Registrar, Renewal } from '@raft/core/internal';
 import {
@@ -122,7 +123,9 @@ export class EtcdRegistrar implements Registrar {
       if (await this.#renewLease()) return;
       this.#hasLostLease = true;
     }
-    this.#lease = (await this.#call((client) => client.leaseClient.leaseGrant({ TTL: this.#place.ttlSeconds }))).ID;
+    // An id of etcd's choice has 63 bits, which the library rounds if the application has unset protobufjs's `util.Long`.
+    const request = () => ({ TTL: this.#place.ttlSeconds, ID: String(randomInt(1, 2 ** 48)) });
+    this.#lease = (await this.#call((client) => client.leaseClient.leaseGrant(request()))).ID;
     // The stream is opened now, while the credentials are known to work. If that fails, the next renewal opens it.
     await this.#renewLease().catch(() => {});
   }

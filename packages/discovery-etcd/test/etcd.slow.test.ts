@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
+import { createRequire } from 'node:module';
 import { discoveryConformance } from '@raft/testing/discovery';
 import { Etcd3 } from 'etcd3';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
@@ -35,6 +36,23 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
     await longer.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
     expect(await own.getNodes()).toEqual([]);
     await Promise.all([own.stop(), longer.stop()]);
+  });
+
+  it("a node registers although the application has unset protobufjs's Long", async () => {
+    const etcd3 = createRequire(import.meta.url).resolve('etcd3');
+    const protobuf = createRequire(createRequire(etcd3).resolve('@grpc/proto-loader'))('protobufjs');
+    const { Long } = protobuf.util;
+    onTestFinished(() => {
+      protobuf.util.Long = Long;
+      protobuf.configure();
+    });
+    protobuf.util.Long = undefined;
+    protobuf.configure();
+    const discovery = setup().create();
+    onTestFinished(() => discovery.stop());
+    await discovery.start();
+    await discovery.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
+    await expect.poll(() => discovery.getNodes(), { timeout: 20_000 }).toHaveLength(1);
   });
 
   it('a registration that failed succeeds when etcd is back', async () => {

@@ -2,6 +2,7 @@ import type { Type } from 'protobufjs';
 import protojson from 'protobufjs/ext/protojson.js';
 import { GrpcError, messageTooLarge, Status } from '../grpc/status.js';
 import { etcdError } from '../protocol/errors.js';
+import { encodeExactly, isInt64 } from '../protocol/exact-integers.js';
 
 const [quote, backslash, comma, openBrace, closeBrace, openBracket, closeBracket, space] = Buffer.from('"\\,{}[] ');
 /** Parsed, each object, array and field takes up to a hundred bytes. The longest transaction has fewer than this. */
@@ -67,6 +68,9 @@ export class JsonSplitter {
 /** A string, or a number. */
 const token = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
+/** An integer that a double may not hold exactly. */
+const longInteger = /^-?\d{16,}$/;
+
 /** Ignoring unknown fields also ignores unknown enum names, which would turn a misspelled `NOT_EQUAL` into `EQUAL`. */
 function checkEnumNames(type: Type, message: Readonly<Record<string, unknown>>): void {
   for (const { name, jsonName, resolvedType } of type.fieldsArray) {
@@ -81,14 +85,29 @@ function checkEnumNames(type: Type, message: Readonly<Record<string, unknown>>):
   }
 }
 
+/** Puts the request's long integers back into the parsed message, where they are rounded if `util.Long` is unset. */
+function restoreDigits(type: Type, request: Readonly<Record<string, unknown>>, message: Record<string, unknown>): void {
+  for (const field of type.fieldsArray) {
+    const { name, jsonName, resolvedType } = field;
+    const given = request[name] ?? request[jsonName];
+    if (isInt64(field) && typeof given === 'string' && longInteger.test(given)) message[name] = given;
+    if (resolvedType === null || !('fieldsArray' in resolvedType)) continue;
+    const parsed = [message[name]].flat() as (typeof message)[];
+    for (const [i, item] of [given ?? []].flat().entries())
+      restoreDigits(resolvedType, item as typeof request, parsed[i]!);
+  }
+}
+
 /** Translates a request by protobuf's JSON mapping. Like etcd, it ignores unknown fields. */
 export function protobufOf(type: Type, json: Buffer): Buffer {
   try {
     // Clients send lease ids as numbers, which would lose digits as doubles.
-    const exact = json.toString().replace(token, (found) => (/^-?\d{16,}$/.test(found) ? `"${found}"` : found));
+    const exact = json.toString().replace(token, (found) => (longInteger.test(found) ? `"${found}"` : found));
     const request = JSON.parse(exact);
-    const bytes = type.encode(protojson.fromJson(type, request, { ignoreUnknownFields: true })).finish();
+    const message: object = protojson.fromJson(type, request, { ignoreUnknownFields: true });
     checkEnumNames(type, request);
+    restoreDigits(type, request, message as Record<string, unknown>);
+    const bytes = encodeExactly(type, message);
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   } catch (error) {
     throw malformed(`the request is not valid: ${(error as Error).message}`);

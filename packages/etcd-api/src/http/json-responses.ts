@@ -2,6 +2,7 @@
 import { grpcPrefixBytes } from '@raft/wire/grpc';
 import protobuf, { type Field, type Type } from 'protobufjs';
 import { ChunkWriter, type Part, type Repeated } from '../grpc/body.js';
+import { decodeExactly, isInt64 } from '../protocol/exact-integers.js';
 
 type Decoded = Readonly<Record<string, unknown>>;
 
@@ -44,20 +45,21 @@ function bytesAt(list: Repeated, i: number): Buffer {
 }
 
 function decode(type: Type, parts: readonly Uint8Array[]): Decoded {
-  return type.decode(Buffer.concat(parts));
+  return decodeExactly(type, Buffer.concat(parts));
 }
 
 /** The text of each value that a field has. */
 function valuesOf(field: Field, message: Decoded): string[] {
   const value = Object.hasOwn(message, field.name) ? message[field.name] : null;
   if (field.repeated) return Array.isArray(value) ? value.map((item) => textOf(field, item)) : [];
-  const isDefault = !value || (field.bytes ? (value as Buffer).length === 0 : field.long && String(value) === '0');
+  const isDefault = !value || (field.bytes ? (value as Buffer).length === 0 : isInt64(field) && String(value) === '0');
   return isDefault ? [] : [textOf(field, value)];
 }
 
-function textOf({ resolvedType: type, bytes, long }: Field, value: unknown): string {
-  if (bytes) return `"${(value as Buffer).toString('base64')}"`;
-  if (long) return `"${value}"`;
+function textOf(field: Field, value: unknown): string {
+  const type = field.resolvedType;
+  if (field.bytes) return `"${(value as Buffer).toString('base64')}"`;
+  if (isInt64(field)) return `"${value}"`;
   if (type instanceof protobuf.Enum) return JSON.stringify(type.valuesById[value as number] ?? value);
   if (type === null) return JSON.stringify(value);
   const fields = type.fieldsArray.flatMap((field) => {

@@ -1,5 +1,6 @@
 import protobuf from 'protobufjs';
 import { GrpcError, Status } from '../grpc/status.js';
+import { decodeExactly, encodeExactly } from './exact-integers.js';
 import { proto } from './proto.js';
 
 /** A decoded `int64`; `String` gives its exact digits. */
@@ -86,7 +87,7 @@ export class Messages {
     const type = this.type(name);
     return (bytes) => {
       try {
-        const message: object = type.decode(bytes);
+        const message: object = decodeExactly(type, bytes);
         // `Requests` mirrors the schema.
         return message as Requests[Name];
       } catch (error) {
@@ -98,7 +99,7 @@ export class Messages {
   /** An `int64` may be given as a number or as its digits. */
   encoder(name: string): (message: object) => Uint8Array {
     const type = this.type(name);
-    return (message) => type.encode(message).finish();
+    return (message) => encodeExactly(type, message);
   }
 }
 
