@@ -75,3 +75,12 @@ it('a close during a renewal logs no failure, and leaves no timer', async () => 
   await vi.advanceTimersByTimeAsync(0);
   expect([renew.mock.calls.length, lines, vi.getTimerCount()]).toEqual([1, [], 0]);
 });
+
+it('a registration that is removed while it is being written is not renewed', async () => {
+  const { keeper, write, renew, erase } = await registered(async () => ({ state: 'restored', cause: 'deleted' }));
+  write.mockImplementation(() => new Promise((resolve) => setTimeout(resolve, 100)));
+  const calls = Promise.all([keeper.put(self, signal), keeper.remove(signal)]);
+  await vi.advanceTimersByTimeAsync(60_000);
+  await calls;
+  expect([erase.mock.calls.length, renew.mock.calls.length, keeper.self]).toEqual([1, 0, undefined]);
+});
