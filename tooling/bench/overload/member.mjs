@@ -3,7 +3,7 @@ import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { runSpike } from './open-loop.mjs';
 
-/** @typedef {'map' | 'slow' | 'slow, limited' | 'etcd port'} Target */
+/** @typedef {'map' | 'slow' | 'etcd port'} Target */
 
 /** @type {{ isLeader: boolean }} */
 let member;
@@ -15,10 +15,9 @@ const methods = {
   async start({ root, target, id, peers, folder, etcdPort }) {
     const { joinCluster } = await loaderOf(root)('node/index');
     const etcd_api = target === 'etcd port' ? { enabled: true, bind_port: etcdPort } : {};
-    const raft = target === 'slow, limited' ? { limit_apply_backlog: true } : {};
-    const config = { raft, etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } };
+    const config = { etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } };
     const options = { id, peers, dir: folder, config };
-    if (target === 'slow' || target === 'slow, limited') {
+    if (target === 'slow') {
       const cluster = await joinCluster({
         ...options,
         machines: { slow: new URL('slow-machine.mjs', import.meta.url) },

@@ -3,7 +3,7 @@ import { startEtcd, startOurs } from '../overload/subjects.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'Writes that arrive at 0.5 to 5 times the measured capacity, without waiting for answers: `joinCluster`, also with a timeout so long that its client reaches `maxPendingCalls`, a slow state machine without and with `limit_apply_backlog`, our etcd port, and etcd 3.5.';
+  'Writes that arrive at 0.5 to 5 times the measured capacity, without waiting for answers: `joinCluster`, also with a timeout so long that its client reaches `maxPendingCalls`, a slow state machine, our etcd port, and etcd 3.5.';
 
 /**
  * @typedef {import('../overload/subjects.mjs').Subject} Subject
@@ -41,10 +41,6 @@ export async function run({ folder, checkouts, windowMs, log }) {
     { name: `joinCluster${suffix}`, clients: 512, start: () => startOurs(folder, root, 'map') },
     { name: `at its client's limit${suffix}`, clients: 512, start: () => startOurs(folder, root, 'map'), fills: true },
     { name: `commands of 20 ms${suffix}`, clients: 16, start: () => startOurs(folder, root, 'slow') },
-    // The other checkouts may lack the setting.
-    ...(suffix === ''
-      ? [{ name: 'the same, limited', clients: 16, start: () => startOurs(folder, root, 'slow, limited') }]
-      : []),
     { name: `our etcd port${suffix}`, clients: 512, start: () => startOurs(folder, root, 'etcd port') },
   ]);
   /** @type {Overloads} */

@@ -8,9 +8,9 @@ vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => (
   systemClock: (await import('./time.ts')).clock,
 }));
 
-/** `a` needs 8 s for the first command of a burst, while the others apply it at once. */
+/** `a` needs 8 s for the first command of a burst, while the others apply it at once. The whole burst is in the log. */
 async function slowMember(tuning, padding = '') {
-  const world = await startWorld(tuning);
+  const world = await startWorld({ ...tuning, limitApplyBacklog: false });
   world.slowness.a = 8_000;
   let next = 0;
   const burst = (count: number) =>

@@ -6,7 +6,7 @@ import { NodeMonitor } from '../../../packages/core/src/node/monitoring/monitor.
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { expectBystandersServed, expectTruthful } from './expectations.ts';
 import { clock } from './time.ts';
-import { atOnce, besideMap, counted, outcomeOf, slowestMs, startWorld as startAnyWorld, steady } from './world.ts';
+import { atOnce, besideMap, counted, outcomeOf, slowestMs, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
@@ -17,7 +17,6 @@ vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => (
 vi.stubGlobal('performance', { now: clock.now });
 
 const variant = { tags: ['variant'] };
-const startWorld = (how = {}) => startAnyWorld({ ...how, limitApplyBacklog: true });
 
 describe.each(['node', 'client'])('through a %s', (form) => {
   const targetOf = (world, id) => (form === 'node' ? world.nodes[id] : world.connect(id));

@@ -19,11 +19,13 @@ export async function startWorld({
   syncMs = 2,
   isSynchronous = false,
   hasMap = false,
+  machine: methods = {},
   ...tuning
 } = {}) {
   function optionsOf(_id, ledgerMachine) {
     const machine = {
       ...ledgerMachine,
+      ...methods,
       query: (query) => block(query?.ms ?? 0),
       async restore() {
         throw new Error('no member should need a snapshot');

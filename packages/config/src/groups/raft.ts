@@ -49,7 +49,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
       'Above this many pending requests, proposals are rejected with `RAFT_OVERLOADED`, which is retryable.',
     limit_apply_backlog:
       'Keeps at most about a second of work in the log, so that reads and locks outlast a spike of slow commands. ' +
-      'The limit takes effect once every reachable member has this setting. See [Overload](limits.md#overload).',
+      '`false` on one reachable member turns the limit off for all. See [Slow commands](limits.md#slow-commands).',
     apply_timeout: 'The default timeout of `apply`.',
     read_timeout: 'The default timeout of reads.',
     membership_timeout: 'The default timeout of membership changes and leadership transfers.',

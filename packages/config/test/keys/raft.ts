@@ -311,8 +311,8 @@ export const raft: Observations<RaftConfig> = {
     },
   ],
   limit_apply_backlog: handedOn(
-    { raft: { limit_apply_backlog: true } },
-    ['node.limitApplyBacklog', true],
+    { raft: { limit_apply_backlog: false } },
+    ['node.limitApplyBacklog', false],
     ['../tooling/test/overload/limited-backlog.test.ts', 'a burst into a new process holds up no read'],
   ),
   max_pending_proposals: [

@@ -96,10 +96,11 @@ export const tuningOptions = {
   maxPendingProposals: { key: 'raft.max_pending_proposals', type: 'count', default: 100_000 },
   /**
    * Keeps at most about a second of work for the state machine in the log, so that reads and locks outlast a spike of slow
-   * commands, and its excess is rejected. The rest of a burst waits in its node's queue, and ends with that node. It takes
-   * effect once every reachable member has it. This node's synchronous queries also take turns with other work. Default false.
+   * commands, and its excess is rejected. The rest of a burst waits in its node's queue, and ends with that node. This
+   * node's synchronous queries also take turns with other work. `false` on one reachable member lifts the limit for all.
+   * Default true.
    */
-  limitApplyBacklog: { key: 'raft.limit_apply_backlog', type: 'flag', default: false, live: true },
+  limitApplyBacklog: { key: 'raft.limit_apply_backlog', type: 'flag', default: true, live: true },
   /** Maximum proposals batched into one write. Default 4096. */
   replicationBatchSize: { key: 'raft.replication_batch_size', type: 'count', default: 4_096 },
   /** Maximum time that the leader delays a proposal to batch it with later ones. Default 0: no delay. */

@@ -50,8 +50,9 @@ import { traceField } from './telemetry/trace-field.js';
 import { ApplyCall, checkedFence } from './writes/apply-call.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
 import { applyOneByOne, type CommandBatch } from './writes/command-batch.js';
-import { checkCommand, encodeCommand } from './writes/commands.js';
+import { encodeCommand } from './writes/commands.js';
 import { SessionCalls } from './writes/session-proposer.js';
+import { timedCheck } from './writes/timed-check.js';
 
 /**
  * One member of a cluster: give it a state machine, a storage and a transport, and the same commands are applied in the
@@ -252,7 +253,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
         resolve,
         reject,
       );
-      call.needs = checkCommand(command, data, this.options);
+      call.needs = timedCheck(command, data, this.options);
       runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     });
   }

@@ -15,8 +15,8 @@ const holdMs = 300;
 
 /**
  * Spreads synchronous queries over event-loop iterations. All reads that wait for one index are due together, and a flood
- * of them would otherwise hold up the heartbeats. It needs `limitApplyBacklog`, because commands then overtake reads, and
- * can take half of their capacity.
+ * of them would otherwise hold up the heartbeats. Commands then overtake reads, and can take half of their capacity, so
+ * `limitApplyBacklog: false` turns it off.
  */
 export class QueryTurns {
   #spentMs = 0;

@@ -34,6 +34,6 @@ function catchesUp(entries: number, ms: number, stuckCall: string | undefined): 
     level: 'degraded',
     message,
     nextStep:
-      'wait while it catches up; if this persists, the state machine is too slow: send fewer commands, and see that all members have raft.limit_apply_backlog',
+      'wait while it catches up; if this persists, the state machine is too slow: send fewer commands, or make them cheaper',
   };
 }

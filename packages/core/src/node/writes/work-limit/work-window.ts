@@ -54,7 +54,7 @@ export interface WorkWindowParts extends ContextWith<'driver'> {
 /**
  * Bounds the time that the state machine needs for the commands in the log, because reads, urgent commands and
  * membership changes wait behind them. Further commands stay in the queue, where they can still be rejected.
- * It needs `limitApplyBacklog`, because a stop or an outage can fail a queued command that would have succeeded in the log.
+ * A stop or an outage can fail a queued command that would have succeeded in the log, so `limitApplyBacklog` can turn it off.
  */
 export class WorkWindow {
   readonly costs = new ApplyCosts();
