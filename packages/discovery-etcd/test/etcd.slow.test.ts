@@ -48,11 +48,13 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
     });
     protobuf.util.Long = undefined;
     protobuf.configure();
-    const discovery = setup().create();
-    onTestFinished(() => discovery.stop());
-    await discovery.start();
-    await discovery.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
-    await expect.poll(() => discovery.getNodes(), { timeout: 20_000 }).toHaveLength(1);
+    const place = setup();
+    const [a, b] = [place.create(), place.create()];
+    onTestFinished(async () => void (await Promise.all([a.stop(), b.stop()])));
+    await a.start();
+    await a.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
+    await b.start();
+    expect(await b.getNodes()).toHaveLength(1);
   });
 
   it('a registration that failed succeeds when etcd is back', async () => {

@@ -1,15 +1,18 @@
 import * as z from 'zod';
-import { key, optionalKey, requiredKey } from '../schema/key.js';
+import { groupError, key, optionalKey, requiredKey } from '../schema/key.js';
 import { address, count, listeningPort, listOfObjects, port, text, word } from '../schema/value-type.js';
 
 const id = word('1 to 128 letters, digits, dots, underscores or hyphens', /^[A-Za-z0-9._-]{1,128}$/);
 
 /** An initial member. */
-const peer = z.strictObject({
-  id: requiredKey('The `node_id` of that node.', id),
-  address: requiredKey('The host name or IP address at which the other nodes reach the peer.', address()),
-  port: requiredKey('The port at which the other nodes reach the peer.', port()),
-});
+const peer = z.strictObject(
+  {
+    id: requiredKey('The `node_id` of that node.', id),
+    address: requiredKey('The host name or IP address at which the other nodes reach the peer.', address()),
+    port: requiredKey('The port at which the other nodes reach the peer.', port()),
+  },
+  groupError,
+);
 
 /** The top-level keys. */
 export const nodeKeys = {

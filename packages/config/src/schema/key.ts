@@ -57,9 +57,12 @@ export function key<S extends z.ZodType>(
 export const secretFileKey = (name: string, facts: Facts = {}) =>
   optionalKey(`Instead of \`${name}\`: a file that holds it.`, path(), facts);
 
+/** Every schema has its own message, because zod's are global, and the application may replace them. */
+export const groupError = { error: (): string => 'a group of keys' };
+
 /** Keys that belong together. Any other key in it is an error. */
 export function group<K extends Readonly<Record<string, Member>>>(about: string, members: K) {
-  const object = z.strictObject(members, { error: () => 'a group of keys' });
+  const object = z.strictObject(members, groupError);
   // Every member may be missing.
   const schema = object.prefault({} as z.input<typeof object>);
   groups.set(schema, about);
