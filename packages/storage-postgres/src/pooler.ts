@@ -4,7 +4,8 @@ import type { Client } from 'pg';
 import { newClient, oneValue } from './client.js';
 import type { PostgresSettings } from './options.js';
 
-const rounds = 5;
+/** Among other busy clients, a sharing pooler often gives each of two clients its last session again by chance. */
+const rounds = 40;
 /** A session-mode pooler with no free session makes the probe wait. */
 const probeTimeoutMs = 2_000;
 
@@ -47,14 +48,18 @@ export async function ownBackend(client: Client, settings: PostgresSettings, err
   );
 }
 
-/** Whether a second client gets this client's session, or this client gets another. */
+/** Whether a second client gets this client's session, or either client gets another than before. */
 async function isShared(client: Client, backend: number, settings: PostgresSettings): Promise<boolean> {
   const socket = new Socket();
   const probe = newClient({ ...settings, timeoutMs: Math.min(settings.timeoutMs, probeTimeoutMs) }, socket);
   try {
     await probe.connect();
+    const other = await backendOf(probe);
+    if (other === backend) return true;
     for (let round = 0; round < rounds; round++) {
-      if ((await backendOf(probe)) === backend || (await backendOf(client)) !== backend) return true;
+      // In random order, because stores that start together would take turns in step.
+      const [asker, expected] = Math.random() < 0.5 ? [client, backend] : [probe, other];
+      if ((await backendOf(asker)) !== expected) return true;
     }
     return false;
   } catch {

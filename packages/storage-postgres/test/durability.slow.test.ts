@@ -285,6 +285,13 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
       },
     );
 
+    it('stores that open at the same time are all rejected, each time', async () => {
+      for (let round = 0; round < 100; round++) {
+        const opened = [1, 2, 3].map(() => newStore({ dsn: `${pooler.url}/transaction` }).open());
+        await Promise.all(opened.map((one) => expect(one).rejects.toThrow(/shares sessions/)));
+      }
+    });
+
     it('the lock of a store that falls silent is released, and that of an idle one is kept', async () => {
       const dsn = `${pooler.url}/session`;
       const sessionOf = (schema: string) =>
