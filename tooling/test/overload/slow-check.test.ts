@@ -33,15 +33,15 @@ describe.each(['node', 'session', 'client'])('through a %s, a command', (form) =
   });
 
   it.each([
-    ['passes', false],
-    ['fails', true],
-  ])('whose slow check %s blocks the member no more when it is repeated, for a minute', async (_, isInvalid) => {
-    const checksMs = [2_500, 2_500, 0];
-    const { target, applied } = await startWith(checksMs, () => isInvalid && checksMs.length > 0);
-    const outcome = () => outcomeOf(target.apply({ n: 1, isLarge: true })).then(({ code }) => code);
-    expect(await outcome()).toBe('RAFT_LIMIT_EXCEEDED');
+    ['passes', [2_500, 2_500, 0], 'RAFT_LIMIT_EXCEEDED'],
+    ['fails', [2_500, 0], 'RAFT_INVALID_COMMAND'],
+  ])('whose slow check %s blocks the member no more when it is repeated, for a minute', async (what, times, code) => {
+    const checksMs = [...times];
+    const { target, applied } = await startWith(checksMs, () => what === 'fails' && checksMs.length > 0);
+    const outcome = () => outcomeOf(target.apply({ n: 1, isLarge: true })).then((ended) => ended.code);
+    expect(await outcome()).toBe(code);
     await elapse(5_000);
-    expect(await outcome()).toBe('RAFT_LIMIT_EXCEEDED');
+    expect(await outcome()).toBe(code);
     expect(checksMs).toHaveLength(1);
     await elapse(60_000);
     expect(await outcome()).toBe('ok');

@@ -11,7 +11,7 @@ interface Rejected {
   readonly bytes: number;
   readonly hash: string;
   readonly until: number;
-  readonly error: RaftError;
+  readonly error: unknown;
 }
 
 /** The commands that each node has rejected lately, by its options. */
@@ -26,36 +26,32 @@ const hashOf = (data: Uint8Array): string => createHash('sha256').update(data).d
  */
 export function timedCheck<C>(command: C, data: Uint8Array, options: NodeOptions<C>): number | CommandNeeds {
   const { clock, electionTimeoutMinMs } = options;
-  let now = clock.now();
-  const rejected = rejectedBy.get(options);
-  const same = rejected?.find(
-    ({ bytes, hash, until }) => now < until && bytes === data.length && hash === hashOf(data),
-  );
+  const startedAt = clock.now();
+  const same = rejectedBy.get(options)?.find(({ bytes, hash, until }) => {
+    return startedAt < until && bytes === data.length && hash === hashOf(data);
+  });
   if (same !== undefined) throw same.error;
-  let ms = 0;
-  for (let attempt = 0; attempt < 2; attempt++) {
-    const needs = outcomeOfCheck(command, data, options);
-    ms = clock.now() - now;
-    now += ms;
-    if (ms >= electionTimeoutMinMs) continue;
-    if (needs instanceof RaftError) throw needs;
-    return needs;
+  try {
+    const needs = checkCommand(command, data, options);
+    const checkedAt = clock.now();
+    if (checkedAt - startedAt < electionTimeoutMinMs) return needs;
+    checkCommand(command, data, options);
+    const ms = Math.round(clock.now() - checkedAt);
+    if (ms < electionTimeoutMinMs) return needs;
+    throw new RaftError(
+      'RAFT_LIMIT_EXCEEDED',
+      `checking the command blocked this member for ${ms} ms, and the election timeout is ` +
+        `${electionTimeoutMinMs} ms. Send a smaller command, or make the state machine's validate() faster`,
+    );
+  } catch (error) {
+    // An invalid command may have blocked the member too.
+    if (clock.now() - startedAt >= electionTimeoutMinMs) remember(data, error, options);
+    throw error;
   }
-  const error = new RaftError(
-    'RAFT_LIMIT_EXCEEDED',
-    `checking the command blocked this member for ${Math.round(ms)} ms, and the election timeout is ` +
-      `${electionTimeoutMinMs} ms. Send a smaller command, or make the state machine's validate() faster`,
-  );
-  const newest = { bytes: data.length, hash: hashOf(data), until: now + rememberMs, error };
-  rejectedBy.set(options, [...(rejected ?? []).filter(({ until }) => now < until), newest]);
-  throw error;
 }
 
-/** A check that fails in the end has blocked the member all the same. */
-function outcomeOfCheck<C>(command: C, data: Uint8Array, options: NodeOptions<C>): number | CommandNeeds | RaftError {
-  try {
-    return checkCommand(command, data, options);
-  } catch (error) {
-    return RaftError.from(error);
-  }
+function remember(data: Uint8Array, error: unknown, options: Pick<NodeOptions, 'clock'>): void {
+  const now = options.clock.now();
+  const recent = (rejectedBy.get(options) ?? []).filter(({ until }) => now < until);
+  rejectedBy.set(options, [...recent, { bytes: data.length, hash: hashOf(data), until: now + rememberMs, error }]);
 }

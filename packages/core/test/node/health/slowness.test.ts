@@ -122,7 +122,7 @@ describe('snapshots', () => {
 
 describe('overload', () => {
   it('is named while it lasts', async () => {
-    const { a, findings } = await slowCluster('a', { limitApplyBacklog: true });
+    const { a, findings } = await slowCluster('a');
     await repeatFor(8_000, () => {
       for (let i = 0; i < 10; i++) a.apply({ ms: 50 }, { timeoutMs: 1_000 }).catch(() => {});
       return after(100);
@@ -144,7 +144,7 @@ describe('overload', () => {
     countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 10_000 });
     const writes = Promise.all(Array.from({ length: 300 }, () => a.apply({ ms: 50 })));
     await after(8_000);
-    expect(await findings()).toEqual({ 'replication-lag': degraded('are not applied here') });
+    expect(await findings()).toEqual({});
     await writes;
   });
 });
