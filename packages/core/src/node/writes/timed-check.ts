@@ -41,7 +41,7 @@ export function timedCheck<C>(command: C, data: Uint8Array, options: NodeOptions
     throw new RaftError(
       'RAFT_LIMIT_EXCEEDED',
       `checking the command blocked this member for ${ms} ms, and the election timeout is ` +
-        `${electionTimeoutMinMs} ms. Send a smaller command, or make the state machine's validate() faster`,
+        `${electionTimeoutMinMs} ms. Send a smaller command, or make the state machine's check faster`,
     );
   } catch (error) {
     // An invalid command may have blocked the member too.
