@@ -24,6 +24,10 @@ export interface AddressBookParts extends NodeContext {
   isReached(id: string): boolean;
   /** Since when they have been lost, without a connection in between; null if no loss is known. */
   lostSince(id: string): number | null;
+  /** Whether a process that counts as a copy of the member is still heard. */
+  hasCopy(id: string): boolean;
+  /** The addresses at which other members follow this one as their leader. */
+  followedAt(id: string): readonly Place[];
 }
 
 /** How long an address is tried before the next one, since connecting may take a while. */
@@ -33,12 +37,10 @@ const attemptMs = 3_000;
  * down returns at its stored address.
  */
 const hintAttemptMs = 1_000;
-/** A process that has run beside a member may replace it only after an absence that is longer than a restart. */
-const replaceAfterMs = 60_000;
 
 /**
- * Keeps the transport and event listeners up to date about the members. A member that is unreachable at its stored
- * address is tried, in rotation, at the addresses from the registry, from `peers` and from the member itself.
+ * Keeps the transport and event listeners up to date about the members. A member is dialled at its stored address first. If
+ * it is unreachable there, the addresses from the registry, `peers`, its followers and itself are tried in rotation.
  */
 export class AddressBook {
   private known = new Map<string, PeerAddress>();
@@ -54,9 +56,11 @@ export class AddressBook {
   private readonly answered = new Map<string, Place>();
   /** The peers that are members, or were in this boot. A copy that removes a member may still list it in `peers`. */
   private readonly everMembers = new Set<string>();
+  private readonly startedAt: number;
   private committed: Configuration;
 
   constructor(private readonly parts: AddressBookParts) {
+    this.startedAt = parts.clock.now();
     this.committed = parts.replica.committedConfiguration;
   }
 
@@ -141,21 +145,19 @@ export class AddressBook {
 
   /**
    * Handles the address that a peer reports for itself. The report is used only if the peer has the member's
-   * incarnation (storage identity), and only while the member is unreachable. `ranBeside`: the peer has run at the same time
-   * as another process of this member.
+   * incarnation (storage identity), and only while the member is unreachable.
    */
-  addressReported({ id, incarnation, life }: PeerIdentity, place: Place, ranBeside: boolean): void {
+  addressReported({ id, incarnation, life }: PeerIdentity, place: Place, isCopy: boolean): void {
     const { replica, clock } = this.parts;
     const dialled = this.known.get(id);
     const member = memberOf(replica.configuration, id);
     if (dialled === undefined || member === undefined || ![incarnation, ''].includes(member.incarnation)) return;
-    const mustWait = ranBeside && this.lostForMs(id) < replaceAfterMs;
     if (this.isThere(id) || isSamePlace(place, dialled)) this.stated.delete(id);
     else if (this.placesOf(id).some((known) => isSamePlace(known, place))) {
       // Only once: the peer's own `peers` may be out of date, and would keep this node from the address that works.
       if (this.followed.get(id) !== life) this.dial(id, place);
       this.followed.set(id, life);
-    } else if (mustWait) {
+    } else if (isCopy) {
       // A waiting copy must not undo the report of the member itself, which may have moved.
       if (this.stated.get(id)?.life === life) this.stated.delete(id);
     } else if (isAddress(place.address) && isDialable(place.address) && (!isLoopback(place) || isLoopback(member))) {
@@ -163,11 +165,26 @@ export class AddressBook {
     }
   }
 
+  /** Returns to the member's stored address, if the dialled one may be that of its copy. */
+  avoidCopy(id: string): void {
+    const dialled = this.known.get(id);
+    const stored = this.stored.get(id);
+    if (dialled === undefined || stored === undefined) return;
+    const usable = [...this.placesOf(id), this.stated.get(id)?.place];
+    if (!usable.some((place) => place && isSamePlace(place, dialled))) this.dial(id, stored);
+  }
+
+  /** Whether the peer is a member, and neither the membership nor `peers` has it at `place`. */
+  isOnlyHint(id: string, place: Place): boolean {
+    const stored = this.stored.get(id);
+    return stored !== undefined && ![stored, this.configured(id)].some((one) => one && isSamePlace(one, place));
+  }
+
   /**
    * Whether the member is reached, or was a moment ago. A second process with its id breaks its connections, which is
    * no reason to look for it elsewhere.
    */
-  private isThere(id: string): boolean {
+  isThere(id: string): boolean {
     const { isReached, options } = this.parts;
     if (isReached(id)) return true;
     return this.stored.has(id) && this.hasAnswered(id) && this.lostForMs(id) < options.electionTimeoutMinMs;
@@ -178,14 +195,26 @@ export class AddressBook {
     return now - (this.parts.lostSince(id) ?? now);
   }
 
-  /** A member's candidate addresses: stored, from the registry, and from `peers`. */
+  /** A member's candidate addresses: stored, from the registry, from `peers`, and from its followers. */
   private placesOf(id: string): Place[] {
-    const { options, discoveredPeers } = this.parts;
     const stored = this.stored.get(id);
     if (stored === undefined) return [];
-    return [stored, discoveredPeers?.find(id), options.peers.find((peer) => peer.id === id)].filter(
-      (place) => place !== undefined,
-    );
+    const places = [stored, this.registered(id), this.configured(id), ...this.parts.followedAt(id)];
+    return places.filter((place) => place !== undefined);
+  }
+
+  /**
+   * The member's address in the registry, unless a copy may have put it there. A node that has just started has yet to hear
+   * the copies, which probe it once per election timeout.
+   */
+  private registered(id: string): PeerAddress | undefined {
+    const { discoveredPeers, hasCopy, clock, options } = this.parts;
+    const hasJustStarted = clock.now() - this.startedAt < options.electionTimeoutMinMs;
+    return hasJustStarted || hasCopy(id) ? undefined : discoveredPeers?.find(id);
+  }
+
+  private configured(id: string): PeerAddress | undefined {
+    return this.parts.options.peers.find((peer) => peer.id === id);
   }
 
   private dial(id: string, { address, port }: Place): void {
@@ -205,17 +234,19 @@ export class AddressBook {
   }
 
   /**
-   * Chooses the address at which to dial a member. With a discovery registry, a reachable member keeps its current
-   * address and any other gets its registered one. Without a registry, the current address is kept until the address in
-   * the configuration changes.
+   * Chooses the address at which to dial a member: the current one, until the address in the configuration changes. With a
+   * registry, a reachable member keeps its address even then, and an unreachable one gets its registered address.
    */
   private addressOf(member: PeerAddress): PeerAddress {
-    const { discoveredPeers } = this.parts;
-    const dialled = this.known.get(member.id);
-    if (discoveredPeers !== null) {
-      return (this.isThere(member.id) ? dialled : undefined) ?? discoveredPeers.find(member.id) ?? member;
+    const { discoveredPeers, replica, lostSince } = this.parts;
+    const { id } = member;
+    const dialled = this.known.get(id);
+    if (discoveredPeers !== null && dialled !== undefined) {
+      // A new member replays configurations from before its leader's move.
+      if (this.isThere(id) || (id === replica.leader && !this.stored.has(id))) return dialled;
+      if (this.stored.has(id) && lostSince(id) !== null) return this.registered(id) ?? member;
     }
-    const before = this.stored.get(member.id);
+    const before = this.stored.get(id);
     return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;
   }
 

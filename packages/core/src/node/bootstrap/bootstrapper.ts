@@ -65,7 +65,13 @@ export class Bootstrapper {
     const { options, transport, admission } = parts;
     this.discoveredPeers = options.discovery === undefined ? null : this.makeDiscoveredPeers(options.discovery);
     const accepted = (): readonly PeerAddress[] => this.formation.accepted;
-    this.members = new AddressBook({ ...parts, accepted, discoveredPeers: this.discoveredPeers });
+    this.members = new AddressBook({
+      ...parts,
+      accepted,
+      discoveredPeers: this.discoveredPeers,
+      hasCopy: (id) => this.contact.hasCopy(id),
+      followedAt: (id) => this.contact.followedAt(id),
+    });
     // Any member forwards join requests, with or without a registry.
     const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
     this.joining = new Joining({ ...parts, address: advertised });
@@ -107,6 +113,7 @@ export class Bootstrapper {
       ...parts,
       probes,
       discovered: () => this.registered,
+      needsListing: (id) => this.contact.needsListing(id),
       hasIncarnationMismatch: (id) => this.hasIncarnationMismatch(id),
       onChange: parts.onHealthChanged,
     });

@@ -1,4 +1,5 @@
-import { copyPage } from '../../util/advice.js';
+import { backupAdvice, copyPage } from '../../util/advice.js';
+import type { Copy } from './shared-ids.js';
 import type { SilentMember } from './silent-members.js';
 
 /**
@@ -11,10 +12,23 @@ export function unansweredAdvice(self: string, silent: readonly SilentMember[], 
   const copy = `If these data are a copy, stop this process (see ${copyPage})`;
   const fix =
     problems.length === 0
-      ? 'correct peers on every member'
-      : `correct its own settings, where ${problems.join(' and ')}`;
-  const moved = `If ${self} has moved, stop its former process, and ${fix}`;
+      ? `then restart this one, or run updateNode('${self}') on a member`
+      : `correct its own settings, where ${problems.join(' and ')}, and restart it`;
+  const moved = `If ${self} has moved, stop its former process, ${fix}`;
   return `${cause}. ${copy}. ${moved}. Otherwise check that the members can connect to ${self}`;
+}
+
+/** The explanation for a node that misses a member, and does not take the process under that id for it. */
+export function ignoredAdvice(self: string, { id, evidence, place }: Copy): string {
+  const process = `the process that runs as ${id}${place === null ? '' : ` at ${place.address}:${place.port}`}`;
+  const cause = `cannot reach ${id}, and ignores ${process}`;
+  if (evidence === 'ranBeside') {
+    const moved = `If ${id} has moved there, restart that process, or run updateNode('${id}')`;
+    return `${cause}, because it may be a copy: if it is one, stop it, and start ${id} (see ${copyPage}). ${moved}`;
+  }
+  const test = `If that is a test system, stop it, give it a registry of its own, and start ${id}`;
+  const join = `first ${backupAdvice(self)}, then stop ${self}, move its data directory aside, and add it to that cluster`;
+  return `${cause}, because it belongs to another cluster, such as a restored or recovered one. ${test}. If that cluster has replaced this one, ${join}`;
 }
 
 /** The explanation for a running member whose messages are dropped, because a later boot of its data was admitted. */

@@ -20,6 +20,8 @@ export interface OwnAddressParts extends NodeContext {
 export class OwnAddress {
   private isUpdating = false;
   private hasCheckedAlone = false;
+  /** The address at which a member reached this node while it had no leader. */
+  private pending: Place | null = null;
 
   constructor(private readonly parts: OwnAddressParts) {}
 
@@ -34,11 +36,15 @@ export class OwnAddress {
    * known to work and is stored in the membership.
    */
   reachedAt(place: Place): void {
-    if (isSamePlace(place, this.current) || isSamePlace(place, this.parts.advertised())) this.update(place);
+    if (!isSamePlace(place, this.current) && !isSamePlace(place, this.parts.advertised())) return;
+    this.pending = this.parts.replica.leader === null ? place : null;
+    this.update(place);
   }
 
   leaderKnown(): void {
     const { replica } = this.parts;
+    // The next response may be seconds away. A member that moves meanwhile would look for this node at its old address.
+    if (this.pending !== null) this.reachedAt(this.pending);
     if (this.hasCheckedAlone) return;
     this.hasCheckedAlone = true;
     const [only, other] = replica.configuration.members;

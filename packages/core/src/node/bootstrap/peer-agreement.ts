@@ -14,6 +14,8 @@ export interface PeerAgreementParts extends NodeContext {
   discovered(): readonly PeerAddress[];
   /** Whether a node with another incarnation runs under this member's id. */
   hasIncarnationMismatch(id: string): boolean;
+  /** Whether the member runs, and seems not to find this node because `peers` leaves it out. */
+  needsListing(id: string): boolean;
   onChange(): void;
 }
 
@@ -91,7 +93,7 @@ export class PeerAgreement {
   }
 
   private ofMembership(peer: string): ClusterWarning | null {
-    const { replica, options, probes, hasIncarnationMismatch } = this.parts;
+    const { replica, options, probes, hasIncarnationMismatch, needsListing } = this.parts;
     const member = memberOf(replica.configuration, peer);
     const configured = options.peers.find(({ id }) => id === peer);
     if (member === undefined) {
@@ -107,9 +109,10 @@ export class PeerAgreement {
       const nextStep = `start it with its original data, or run replaceNode('${peer}')`;
       return { kind: 'otherData', peer, level: 'degraded', message, nextStep };
     }
-    if (options.peers.length === 0) return null;
     if (configured === undefined) {
-      const nextStep = 'add it there before the next restart, so that it is found if its address changes';
+      if (!needsListing(peer)) return null;
+      const nextStep =
+        'if this node has moved and is no copy, add the member there and restart, so that it learns the new address';
       return { kind: 'notListed', peer, level: 'notice', message: `member ${peer} is not listed in peers`, nextStep };
     }
     if (isSamePlace(configured, member)) return null;

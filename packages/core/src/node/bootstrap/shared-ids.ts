@@ -3,6 +3,7 @@ import type { Sender } from '../../contracts/transport.js';
 import { isAddress } from '../../log/member-checks.js';
 import { copyPage } from '../../util/advice.js';
 import type { NodeContext } from '../context/context.js';
+import type { ProbeWait } from '../identity/probes.js';
 import type { Place } from '../loop/peer-payloads.js';
 import type { AddressBook } from './address-book.js';
 import { isSamePlace } from './discovered-peers.js';
@@ -16,6 +17,14 @@ const movingMs = 1_500;
 const logEveryMs = 60_000;
 const maxProcesses = 4;
 
+/** A process that runs under a member's id, and is not taken for that member. */
+export interface Copy {
+  readonly id: string;
+  readonly evidence: 'ranBeside' | 'otherCluster';
+  /** Null if it has stated no address. */
+  readonly place: Place | null;
+}
+
 interface Process {
   /** The boot id. */
   readonly life: string;
@@ -23,8 +32,10 @@ interface Process {
   heardAt: number;
   /** When it last sent anything but a probe, which only a process does that gets this node's messages. */
   activeAt: number;
-  /** The members ignored it before this node started. */
-  wasIgnored?: true;
+  /** For how long it had last been ignored, if that began before this node started; otherwise null. */
+  ignoredMs: number | null;
+  /** Why it counts as a copy; null if it does not. */
+  evidence: Copy['evidence'] | null;
   /** The address that it has stated, if that was not the dialled one. */
   elsewhere: Place | null;
 }
@@ -33,7 +44,10 @@ export interface SharedIdsParts extends Pick<NodeContext, 'clock' | 'logger'> {
   readonly members: Pick<AddressBook, 'dialled'>;
 }
 
-/** Tracks the processes that use each peer's id, and logs when one is still heard well after a later one was heard first. */
+/**
+ * Tracks the processes that use each peer's id, and which of them count as copies. Logs when one is still heard well after a
+ * later one was heard first.
+ */
 export class SharedIds {
   /** The processes of each peer, in the order in which they were first heard. */
   readonly #processes = new Map<string, Process[]>();
@@ -62,6 +76,8 @@ export class SharedIds {
         since: now,
         heardAt: now,
         activeAt: isProbe ? Number.NEGATIVE_INFINITY : now,
+        ignoredMs: null,
+        evidence: null,
         elsewhere: null,
       };
       this.#processes.set(id, [...processes, added].slice(-maxProcesses));
@@ -69,21 +85,46 @@ export class SharedIds {
   }
 
   /**
-   * Whether another process with its id took part while this one was waiting for an answer. What happened before this node
-   * started is unknown, so that counts too, if the members had ignored this process by then.
+   * Whether the sender of a probe counts as a copy: another process with its id took part while it was waiting for an answer.
+   * What happened before this node started is unknown, so it is enough that the members had ignored it by then.
    */
-  ranBesideOther({ id, life }: PeerIdentity, waitedMs: number, ignoredMs: number): boolean {
+  isCopy({ id, life }: PeerIdentity, { waitedMs, ignoredMs = 0 }: ProbeWait): boolean {
     const now = this.#parts.clock.now();
     const processes = this.#processes.get(id) ?? [];
     const own = processes.find((one) => one.life === life);
-    if (own !== undefined && now - ignoredMs < this.#startedAt - movingMs) own.wasIgnored = true;
-    return own?.wasIgnored === true || processes.some((other) => other !== own && other.activeAt > now - waitedMs);
+    if (own === undefined) return false;
+    if (own.evidence === 'otherCluster') return true;
+    // A process that was never admitted keeps its boot id when it restarts. Only a shorter wait shows the restart.
+    const wasIgnored =
+      now - ignoredMs < this.#startedAt - movingMs || ignoredMs >= (own.ignoredMs ?? Number.POSITIVE_INFINITY);
+    own.ignoredMs = wasIgnored ? ignoredMs : null;
+    // A copy that is older than this node's membership reports no wait for it.
+    const waitingSince = waitedMs === undefined ? own.since + lateMs : now - waitedMs;
+    const ranBeside = ignoredMs > 0 && processes.some((other) => other !== own && other.activeAt > waitingSince);
+    own.evidence = wasIgnored || ranBeside ? 'ranBeside' : null;
+    return own.evidence !== null;
+  }
+
+  /** The response that has just come from `place` is that of another cluster's node. */
+  answeredForOtherCluster(id: string, place: Place): void {
+    const process = this.#lastActive(id);
+    if (process === undefined) return;
+    process.evidence = 'otherCluster';
+    process.elsewhere = place;
+  }
+
+  /** A copy of the peer that is still heard; null if there is none. */
+  copyOf(id: string): Copy | null {
+    const now = this.#parts.clock.now();
+    for (const { evidence, heardAt, elsewhere } of this.#processes.get(id) ?? []) {
+      if (evidence !== null && now - heardAt < recentMs) return { id, evidence, place: elsewhere };
+    }
+    return null;
   }
 
   /** The boot id of the peer's process that has last taken part; null if none has. */
   lifeOf(id: string): string | null {
-    const active = (this.#processes.get(id) ?? []).filter(({ activeAt }) => activeAt > Number.NEGATIVE_INFINITY);
-    return active.sort((one, other) => other.activeAt - one.activeAt)[0]?.life ?? null;
+    return this.#lastActive(id)?.life ?? null;
   }
 
   stated({ id, life }: PeerIdentity, place: Place): void {
@@ -100,6 +141,11 @@ export class SharedIds {
       this.#processes.delete(id);
       this.#loggedAt.delete(id);
     }
+  }
+
+  #lastActive(id: string): Process | undefined {
+    const active = (this.#processes.get(id) ?? []).filter(({ activeAt }) => activeAt > Number.NEGATIVE_INFINITY);
+    return active.sort((one, other) => other.activeAt - one.activeAt)[0];
   }
 
   #logOverlap(id: string, earlier: Process, processes: readonly Process[]): void {

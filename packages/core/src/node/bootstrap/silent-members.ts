@@ -27,7 +27,7 @@ export interface SilentMember {
 }
 
 export interface SilentMembersParts extends Pick<NodeContext, 'clock' | 'replica'> {
-  readonly members: Pick<AddressBook, 'awaitsAnswer' | 'dialled'>;
+  readonly members: Pick<AddressBook, 'awaitsAnswer' | 'hasAnswered' | 'dialled'>;
   /** A member has become silent. */
   onSilent(): void;
 }
@@ -54,15 +54,15 @@ export class SilentMembers {
     return Math.min(now, wait.closedAt) - wait.since >= silentAfterMs && now - wait.closedAt < longestGapMs;
   }
 
-  /** For a probe of the member; empty unless that has accepted a connection, and has not answered since. */
+  /** For a probe of the peer; empty if it has answered, or if no member keeps this node waiting. */
   waitFor(id: string): ProbeWait {
+    if (this.#waits.size === 0 || this.#parts.members.hasAnswered(id)) return {};
     const own = this.#waits.get(id);
-    if (own === undefined) return {};
     const now = this.#parts.clock.now();
     const ignoredMs = [...this.#waits.values()].map(
       ({ since, closedAt, downMs }) => Math.min(now, closedAt) - since - downMs,
     );
-    return { waitedMs: Math.round(now - own.since), ignoredMs: Math.round(Math.max(...ignoredMs)) };
+    return { ...(own && { waitedMs: Math.floor(now - own.since) }), ignoredMs: Math.round(Math.max(...ignoredMs)) };
   }
 
   reachable(id: string): void {

@@ -48,10 +48,11 @@ export function why({ nodeId, state, failure, replay, runtime }: WhyParts): stri
   const ready = `follows ${runtime.replica.leader} and is ready: it forwards writes to the leader`;
   const warnings = runtime.bootstrapper.agreement.warnings.filter(({ level }) => level === 'degraded');
   const notices = runtime.bootstrapper.agreement.warnings.filter(({ level }) => level === 'notice');
-  const silent = runtime.replica.leader === null ? null : runtime.bootstrapper.contact.unanswered;
+  const { unanswered: silent, ignored } = runtime.bootstrapper.contact;
+  const ofCopies = runtime.replica.leader === null ? [] : [silent, ignored].filter((text) => text !== null);
   return [
     `${nodeId} ${reason ?? ready}.`,
-    ...(silent === null ? [] : [`Warning: ${nodeId} ${silent}.`]),
+    ...ofCopies.map((text) => `Warning: ${nodeId} ${text}.`),
     ...warnings.map(({ message, nextStep }) => `Warning: ${message}: ${nextStep}.`),
     ...notices.map(({ message }) => `Note: ${message}.`),
   ].join(' ');
@@ -83,8 +84,14 @@ function missingQuorum(running: RunningParts): string | null {
   const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
   const advice = addressAdvice(running, lack.missing);
   if (advice !== null) return `${reached}, without ${located(running, lack.missing, ' and ')}: ${advice}`;
-  const moved = `if their addresses changed, correct ${usesRegistry(running) ? 'the registry' : 'peers and restart'}`;
-  return `${reached}: bring back ${located(running, lack.missing, ' or ')}, or the network to them; ${moved}; ${recoverAdvice}`;
+  return `${reached}: bring back ${located(running, lack.missing, ' or ')}, or the network to them; ${movedAdvice(running)}; ${recoverAdvice}`;
+}
+
+function movedAdvice(running: RunningParts): string {
+  if (usesRegistry(running)) return 'if their addresses changed, correct the registry';
+  if (running.options.peers.length > 1) return 'if their addresses changed, correct peers and restart';
+  // A member that has moved tells those that have not.
+  return 'if both they and this node have moved, list all new addresses in peers and restart';
 }
 
 function endOf(state: NodeState, failure: RaftError | null): string | null {
@@ -320,6 +327,7 @@ const explanations: readonly Explanation[] = [
   jumping,
   installing,
   ({ bootstrapper }) => bootstrapper.contact.superseded,
+  ({ replica, bootstrapper }) => (replica.leader === null ? bootstrapper.contact.ignored : null),
   unanswered,
   outlived,
   outside,

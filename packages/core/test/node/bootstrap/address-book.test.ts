@@ -4,7 +4,7 @@ import { AddressBook } from '../../../src/node/bootstrap/address-book.js';
 import { addressOf } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 
-it('a member with two addresses is dialled at the first for a while, and then at the second', () => {
+it('a member is dialled at its stored address first, and then in turn at its registered one', () => {
   const configuration = votersOnly([{ ...addressOf('b'), incarnation: 'b1' }]);
   const dialled: string[] = [];
   let now = 0;
@@ -17,11 +17,13 @@ it('a member with two addresses is dialled at the first for a while, and then at
       discoveredPeers: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
       clock: { now: () => now },
       isReached: () => false,
+      hasCopy: () => false,
+      followedAt: () => [],
     }),
   );
   members.syncPeers();
   for (; now < 10_000; now += 10) members.unreachable('b');
-  expect(dialled).toEqual(['elsewhere', 'memory', 'elsewhere', 'memory', 'elsewhere']);
+  expect(dialled).toEqual(['memory', 'elsewhere', 'memory', 'elsewhere']);
 });
 
 it('an answer counts only for the address that was probed, because a copy may run at the next one', () => {
@@ -35,6 +37,8 @@ it('an answer counts only for the address that was probed, because a copy may ru
       options: { peers: [elsewhere] },
       discoveredPeers: null,
       isReached: () => false,
+      hasCopy: () => false,
+      followedAt: () => [],
       lostSince: () => Number.NEGATIVE_INFINITY,
     }),
   );

@@ -25,6 +25,79 @@ it.each([
   await sites.expectUnharmed();
 });
 
+/** Long ago, d has replaced c, and `peers` still names the initial members. */
+async function withLaterMember() {
+  const sites = await Sites.form();
+  await sites.start('live', 'd', { peers: [] });
+  await sites.members.a!.node.addNode('d', 'd.live', 7000);
+  await sites.members.a!.node.removeNode('c');
+  await sites.stop(sites.members.c!);
+  delete sites.members.c;
+  await after(20_000);
+  return sites;
+}
+
+it('a moved member is found by a later member that its peers leave out, while the third is down', async () => {
+  await using sites = await withLaterMember();
+  await sites.stop(sites.members.a!);
+  await sites.untilAllWrite([await sites.restart('b', { peers: peersWith('b') }, 'new'), sites.members.d!]);
+});
+
+it('so it is if the later member was down until the new address had been stored', async () => {
+  await using sites = await withLaterMember();
+  await sites.stop(sites.members.d!);
+  const b = await sites.restart('b', { peers: peersWith('b') }, 'new');
+  await until(() => b.node.configuration().configuration.members.some(({ address }) => address === 'b.new'));
+  await sites.stop(sites.members.a!);
+  await sites.untilAllWrite([await sites.restart('d'), b]);
+});
+
+it('members without peers move one after the other, each as soon as the one before serves', async () => {
+  await using sites = await Sites.form();
+  for (const id of 'abcab') {
+    const site = `${sites.members[id]!.site}-next`;
+    await sites.untilAllWrite([await sites.restart(id, { peers: [] }, site)]);
+    await after(100);
+  }
+  await sites.expectUnharmed();
+});
+
+it('a member finds its moved leader where another member follows it', async () => {
+  await using sites = await Sites.form();
+  await sites.stop(sites.members.c!);
+  await sites.restart('a', { peers: peersWith('ac') }, 'new');
+  await sites.untilAllWrite([sites.members.a!]);
+  await sites.members.a!.node.transferLeadership('a');
+  // Only probes could tell c the address.
+  sites.network.drops = (from, to, message) =>
+    from === 'a.new' && to === 'c.live' && 'body' in message && message.body.includes('"address":"a.new"');
+  await sites.restart('c');
+  await sites.expectUnharmed();
+  expect(sites.members.a!.node.isLeader).toBe(true);
+});
+
+it.each([
+  ['all initial members', 'abc'],
+  ['only itself', 'a'],
+])('members without peers restart, move and are replaced, and one that lists %s notes nothing', async (_, ids) => {
+  await using sites = await Sites.form(ids);
+  const { node } = sites.members.a!;
+  for (const id of 'de') {
+    await sites.start('live', id, {});
+    await node.addNode(id, `${id}.live`, 7000);
+  }
+  await sites.untilAllWrite([await sites.restart('d'), await sites.restart('e', {}, 'new')]);
+  await sites.stop(sites.members.d!);
+  await after(3_000);
+  await Promise.all([node.replaceNode('d', 'd.new'), sites.start('new', 'd', {})]);
+  await after(15_000);
+  await sites.expectUnharmed();
+  for (const { node, lines } of Object.values(sites.members)) {
+    expect(node.clusterInfo().warnings ?? []).toEqual([]);
+    expect([node.why(), ...lines.map(({ message }) => message)].join()).not.toMatch(/\bin peers|correct peers/);
+  }
+});
+
 it('a moved member whose peers are all wrong names the entries', async () => {
   await using sites = await Sites.form();
   const { node } = await sites.restart('b', { peers: peersAt('new') }, 'new');
@@ -112,6 +185,7 @@ it('a learner that the moved voters do not list is named by the leader, and retu
   await using sites = await Sites.form();
   await sites.start('live', 'd', { peers: [] });
   await sites.members.a!.node.addNode('d', 'd.live', 7000, { learner: true });
+  await after(3_000);
   const moveWith = (peers) => Promise.all([...'abc'].map((id) => sites.restart(id, { peers }, 'new')));
   await moveWith(peersAt('new'));
   await after(15_000);
@@ -209,11 +283,12 @@ async function overlap(sites: Sites) {
   return replacement;
 }
 
-it('a replacement that has run beside its member waits for a minute', async () => {
+it('a replacement that has run beside its member waits, and both sides name the step', async () => {
   await using sites = await Sites.form();
-  const replacement = await overlap(sites);
-  expect(await sites.untilAllWrite([replacement], 70_000)).toBeGreaterThan(60_000);
-  await sites.expectUnharmed();
+  const { node } = await overlap(sites);
+  await after(120_000);
+  expect(node.why()).toContain("stop its former process, then restart this one, or run updateNode('b')");
+  expect(sites.members.a!.node.why()).toMatch(/ignores the process that runs as b at b.new:7000.*restart that process/);
 });
 
 it('updateNode ends that wait', async () => {
@@ -223,9 +298,11 @@ it('updateNode ends that wait', async () => {
   await sites.expectUnharmed();
 });
 
-it('a restart of the replacement ends that wait', async () => {
+it.each(['', 'ac'])('a restart of the replacement ends that wait (restarted before: %s)', async (others) => {
   await using sites = await Sites.form();
   await overlap(sites);
+  for (const id of others) await sites.restart(id);
+  await after(5_000);
   await sites.restart('b');
   await sites.expectUnharmed();
 });

@@ -226,10 +226,7 @@ describe('peers that disagree with the membership', () => {
     await node.replaceNodes({ add: [addressOf('d')], remove: ['c'] });
     await cluster.node('c').stop();
     await after(3_000);
-    expect(node.clusterInfo().warnings).toMatchObject([
-      { kind: 'notMember', peer: 'c', level: 'notice' },
-      { kind: 'notListed', peer: 'd', level: 'notice' },
-    ]);
+    expect(node.clusterInfo().warnings).toMatchObject([{ kind: 'notMember', peer: 'c', level: 'notice' }]);
     expect((await node.healthCheck()).status).toBe('healthy');
   });
 });

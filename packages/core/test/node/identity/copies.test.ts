@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MemoryRegistry } from '../../../src/index.js';
-import { after, until } from '../support/clock.js';
+import { MemoryRegistry, memoryStorage, RaftNode } from '../../../src/index.js';
+import { after, clock, until } from '../support/clock.js';
 import { copyOf } from '../support/copy.js';
 import { at, type Host, peersAt, type Settings, Sites } from '../support/sites.js';
 
@@ -47,6 +47,96 @@ describe('the original is not harmed, also while it is deployed', () => {
     await sites.untilAllWrite(copies);
     await deploy(sites, copies);
     await sites.expectUnharmed();
+  });
+});
+
+describe("a clone in the original's registry", () => {
+  async function cloned(ids: string) {
+    const settings = { registry: new MemoryRegistry(), bootstrapExpect: 3 };
+    const sites = await Sites.form('abc', settings);
+    return { sites, settings, copies: await Promise.all([...ids].map((id) => sites.copy(id, settings))) };
+  }
+
+  it.each(['a', 'b', 'ab'])('does not take over during a deploy (clones of %s)', async (ids) => {
+    const { sites, copies } = await cloned(ids);
+    await using _ = sites;
+    await after(10_000);
+    await deploy(sites, copies);
+    await sites.expectUnharmed();
+  });
+
+  it('does not take over while the others restart before its original', async () => {
+    const { sites } = await cloned('a');
+    await using _ = sites;
+    await after(10_000);
+    await sites.stop(...Object.values(sites.members));
+    await Promise.all([sites.restart('b'), sites.restart('c')]);
+    await after(90_000);
+    await sites.restart('a');
+    await sites.expectUnharmed();
+  });
+
+  it('is not recorded by a member that was added after it', variant, async () => {
+    const { sites, settings, copies } = await cloned('a');
+    await using _ = sites;
+    await after(5_000);
+    await sites.members.b!.node.transferLeadership('b');
+    await sites.start('live', 'd', { ...settings, autoJoin: false });
+    await sites.members.b!.node.addNode('d', 'd.live', 7000);
+    await after(5_000);
+    await sites.stop(sites.members.a!);
+    await sites.restart('d');
+    await sites.write(copies[0]!, 20_000);
+    await sites.restart('a');
+    await sites.expectUnharmed();
+  });
+});
+
+it('a forgotten copy does not take over during a long reboot', async () => {
+  await using sites = await Sites.form();
+  const copy = await sites.copy('b', { peers: [] });
+  await after(10_000);
+  await sites.stop(sites.members.b!);
+  expect(await sites.write(copy, 120_000)).toBe(false);
+  await sites.restart('b');
+  await sites.expectUnharmed();
+});
+
+describe("a backup that is restored in the original's registry", () => {
+  /** The original is stopped, so that the restored nodes start their cluster. */
+  async function restored(ids: string) {
+    const registry = new MemoryRegistry();
+    const sites = await Sites.form('abc', { registry, bootstrapExpect: 3 });
+    const storages = [...ids].map(() => memoryStorage());
+    for (const [i, nodeId] of [...ids].entries()) {
+      await RaftNode.restore(sites.members.a!.node.backup(), storages[i]!, { nodeId, ...at('copy', nodeId), clock });
+    }
+    await sites.stop(...Object.values(sites.members));
+    await sites.untilAllWrite(
+      await Promise.all([...ids].map((id, i) => sites.start('copy', id, { storage: storages[i], registry }))),
+    );
+    return sites;
+  }
+
+  it.each(['a', 'ab', 'abc'])('stops no member (restored as %s)', async (ids) => {
+    await using sites = await restored(ids);
+    for (const id of 'cab') {
+      await sites.restart(id);
+      await after(6_000);
+    }
+    await sites.expectUnharmed();
+  });
+
+  it('leaves a former member waiting, which names both explanations', async () => {
+    await using sites = await restored('a');
+    const { node, lines } = await sites.restart('c');
+    for (let i = 0; i < 10; i++) {
+      await after(3_300);
+      expect(node.why()).toMatch(
+        /ignores the process that runs as a at a.copy:7000.*restored or recovered.*a test system.*has replaced this one/,
+      );
+    }
+    expect(lines.map(({ message }) => message).join()).not.toContain('stop a, move its data directory aside');
   });
 });
 
