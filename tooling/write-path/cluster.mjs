@@ -32,7 +32,7 @@ class Member {
   pausedUntil = 0;
   /** What the transport reports as unsent, which counts against the node's memory. */
   queuedBytes = 0;
-  /** The writes to the store so far. */
+  /** The synced writes to the store so far. */
   writes = 0;
   /** Null while the member's transport is not running. @type {import('@raft/core').TransportContext | null} */
   context = null;
@@ -211,8 +211,9 @@ export class VirtualCluster {
     const batch = storage.batch.bind(storage);
     storage.batch = async (operations, options) => {
       await batch(operations, options);
+      if (!options?.sync) return;
       member.writes++;
-      if (options?.sync) await this.after(member.syncMs ?? this.syncMs, id);
+      await this.after(member.syncMs ?? this.syncMs, id);
     };
     return member;
   }

@@ -60,7 +60,7 @@ it('holds the first commands of a new cluster until its migrations have run, and
   for (const type of ['bio', 'typo']) {
     await expect(cluster.apply(0, type, 'nobody')).rejects.toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
   }
-  await cluster.apply(0, 'bytes');
+  await expect(cluster.apply(0, 'bytes')).rejects.toThrow(/was applied.*bytes is a Buffer/);
   await cluster.apply(1, 'add', { name: 'ann', bio: '' });
   expect(await cluster.rows('SELECT count(*) AS users FROM users')).toEqual(onAll([{ users: 4 }]));
 });

@@ -14,7 +14,7 @@ import type {
   Stats,
   TransferResult,
 } from '@raft/core';
-import { adminOperations, type MethodName } from '@raft/wire/client';
+import { adminOperations, encodeValue, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';
 import { type AdminClientOptions, Requests } from './requests.js';
 
@@ -150,14 +150,16 @@ export class AdminClient {
   }
 
   /** With `session` and `sequence`, a retry is not applied twice. */
-  apply<R = unknown>(command: unknown, session?: { session: string; sequence: number }): Promise<ApplyResult<R>> {
+  async apply<R = unknown>(command: unknown, session?: { session: string; sequence: number }): Promise<ApplyResult<R>> {
+    checkJson('command', command);
     return this.post('/apply', { ...commandFields(command), ...session });
   }
   /** An empty entry, written and applied like any other. */
   barrier(): Promise<{ readonly index: number }> {
     return this.perform('barrier');
   }
-  read<A = unknown>(query: unknown, { consistency, maxStalenessMs }: ReadQuery = {}): Promise<ReadResult<A>> {
+  async read<A = unknown>(query: unknown, { consistency, maxStalenessMs }: ReadQuery = {}): Promise<ReadResult<A>> {
+    checkJson('query', query);
     return this.post('/read', { ...valueField('query', query), consistency, max_staleness: maxStalenessMs });
   }
 
@@ -224,6 +226,11 @@ export class AdminClient {
  */
 export function adminClient(options: AdminClientOptions): AdminClient {
   return new AdminClient(options);
+}
+
+/** Throws `RAFT_INVALID_COMMAND` for a value that would arrive as something else. */
+function checkJson(name: string, value: unknown): void {
+  if (!(value instanceof Uint8Array)) encodeValue(name, value, undefined);
 }
 
 function valueField(name: string, value: unknown): object {

@@ -25,10 +25,11 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/node-status.ts': ['addHealthCheck'],
   'core/src/node/raft-node.ts': ['applyMany', 'onLeadership'],
   'core/src/node/reads/watch.ts': ['openWatch', 'changes()'],
-  'core/src/node/writes/commands.ts': ['encode()', 'validate()', 'versionOf()', 'apply()'],
+  'core/src/node/writes/commands.ts': ['encode()', 'versionOf()', 'apply()'],
   'core/src/node/apply/machine-runner.ts': ['onWake', 'decode()'],
   'core/src/node/apply/machine-errors.ts': ['X()', 'snapshot()'],
-  'core/src/node/apply/machine-warnings.ts': ['restore()', 'nextWakeTime()', 'onWake()'],
+  'core/src/node/apply/instance-guard.ts': ['restore()'],
+  'core/src/node/apply/machine-values.ts': ['validate()', 'onWake()'],
   'core/src/node/monitoring/quota.ts': ['quotaUsage()'],
   'core/src/node/config/machine-methods.ts': [
     'nextWakeTime',

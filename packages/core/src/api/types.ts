@@ -125,7 +125,8 @@ export interface StopOptions {
   readonly graceful?: boolean;
   /**
    * Maximum wait for leader tasks, pending requests and the last snapshot of your own state machine together, in
-   * milliseconds. Default 5 000. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing
+   * milliseconds. By default the first two get 5 000, and the snapshot then gets up to 60 s, unless it makes no progress
+   * for 5 s. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing
    * the storage is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Before these steps,
    * the stop waits up to the same time for the holders of locks, leases and jobs. Having a learner promoted may also take
    * the same time, but at most 5 s. Leaving the cluster takes at most 12 s, or a `timeoutMs` that is given and is less.

@@ -289,7 +289,9 @@ export class Lifecycle<C, R, Q, A> {
     this.holdings.end(this.stoppedError());
     this.health.stop();
     try {
-      if (snapshotMs > 0 && runtime!.replayGuard !== null) await takeStopSnapshot(runtime!, snapshotMs);
+      if (snapshotMs > 0 && runtime!.replayGuard !== null) {
+        await takeStopSnapshot(runtime!, times.isLimited ? snapshotMs : undefined);
+      }
       await this.unlessItHangs(this.end(runtime!));
       this.ending.reached(null);
     } catch (error) {

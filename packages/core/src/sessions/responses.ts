@@ -2,7 +2,7 @@ import type { ApplyResult } from '../api/types.js';
 import { RaftError, type RaftErrorCode, type RaftErrorJson } from '../contracts/errors.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { SessionRequest } from '../log/session-entry.js';
-import { applyResultOf } from './result-text.js';
+import { applyResultOf, type ResultLoss } from './result-text.js';
 import type { Outcome } from './session.js';
 import type { DeduplicationResult } from './session-table.js';
 
@@ -11,10 +11,19 @@ export interface CommandAttempt extends Pick<SessionRequest, 'id' | 'sequence'> 
   readonly mayBeDone: boolean;
 }
 
-/** Returns the client's result, or throws its error. Every retry gets the same, including index and term. */
+/** Returns the client's result, or throws its error. Every retry gets the same cached response, including index and term. */
 export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAttempt, codec: Codec<R>): ApplyResult<R> {
-  if (decision.type === 'done') return resultOf(decision.outcome, attempt, codec);
-  throw refusalOf(decision.type, attempt);
+  if (decision.type !== 'done') throw refusalOf(decision.type, attempt);
+  if (decision.loss !== undefined) throw changedResult(decision.outcome, decision.loss, attempt);
+  return resultOf(decision.outcome, attempt, codec);
+}
+
+function changedResult({ index }: Outcome, loss: ResultLoss, { id, sequence }: CommandAttempt): RaftError {
+  const path = `result${loss.path}`;
+  const what = `the command was applied as entry ${index}, but ${path} is ${loss.what}, which JSON cannot represent`;
+  const message = `${what}. Do not send the command again. Return JSON values, or set resultCodec`;
+  const details = { session: id, sequence, index, path };
+  return new RaftError('RAFT_INVALID_COMMAND', message, { details, indeterminate: true });
 }
 
 function refusalOf(type: Exclude<DeduplicationResult['type'], 'done'>, attempt: CommandAttempt): RaftError {

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
+import type { ResultLoss } from './result-text.js';
 import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';
 import { TableReader } from './table-reader.js';
 import { columnsOf, piecesOf } from './table-writer.js';
@@ -20,7 +21,8 @@ import { Tombstones } from './tombstones.js';
  */
 export type DeduplicationResult =
   | { readonly type: 'opened'; readonly next: number }
-  | { readonly type: 'done'; readonly outcome: Outcome }
+  // Only the attempt that applies the command has `loss`. It is no part of the cached response, which is replicated state.
+  | { readonly type: 'done'; readonly outcome: Outcome; readonly loss?: ResultLoss }
   | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'overtaken' | 'full' };
 
 /**

@@ -1,13 +1,13 @@
 import { crc32 } from 'node:zlib';
 import { EntryType, type LogEntry } from '../contracts/entry-block.js';
 import { CommandRejected } from '../contracts/errors.js';
-import type { Codec, StateMachine } from '../contracts/state-machine.js';
+import type { StateMachine } from '../contracts/state-machine.js';
 import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
 import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
 import { commandRejected, Rejection } from './rejection.js';
-import { resultToText } from './result-text.js';
+import { type ResultCodec, resultToText } from './result-text.js';
 import type { Outcome } from './session.js';
 import { type DeduplicationResult, SessionTable } from './session-table.js';
 
@@ -22,7 +22,7 @@ export class Sessions<R> {
   private readonly onExpired: (id: string) => void;
 
   constructor(
-    private readonly codec: Codec<R>,
+    private readonly codec: ResultCodec<R>,
     /** Persists responses for a persistent state machine; null if replaying the log recreates them. */
     private readonly journal: OutcomeJournal | null,
     onExpired: (id: string, index: number) => void,
@@ -99,7 +99,10 @@ export class Sessions<R> {
     const outcome = this.outcomeOf(position, result);
     this.table.record(request, outcome);
     this.journal?.add(outcome);
-    return { type: 'done', outcome };
+    const { kind } = outcome;
+    // Search now, because a later command may change the result.
+    const loss = kind === 'value' || kind === 'unwritable' ? this.codec.lossOf?.(result as R, kind === 'value') : null;
+    return loss ? { type: 'done', outcome, loss } : { type: 'done', outcome };
   }
 
   /** Replays an entry that the state machine applied before the restart: only its response is looked up. */

@@ -63,6 +63,17 @@ export class TimeSlicer {
     };
   }
 
+  /** Like `begin`, for a task that commands wait for. It only yields to the event loop between its slices. */
+  beginWithoutRests(): Pause {
+    let resumedAt = this.#clock.now();
+    return () => {
+      if (this.#clock.now() - resumedAt < sliceMs) return undefined;
+      return new Promise<void>((resolve) => this.#clock.defer(resolve)).then(() => {
+        resumedAt = this.#clock.now();
+      });
+    };
+  }
+
   #rest(restMs: number): Promise<void> {
     return new Promise((resolve) => {
       const resume = (): void => {

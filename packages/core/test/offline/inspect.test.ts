@@ -24,7 +24,7 @@ async function leftBehind(tuning = {}): Promise<Storage> {
   const node = cluster.node('a');
   for (let i = 0; i < 29; i++) await node.apply({ add: 1 });
   await node.apply({ add: 1 }, { session: { id: 'client', sequence: 1 } });
-  await node.stop();
+  await node.stop({ graceful: false });
   return cluster.storages.get('a')!;
 }
 

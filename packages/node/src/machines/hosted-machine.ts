@@ -14,19 +14,26 @@ import {
   applicationVersionOf,
   type CallName,
   type CommandNeeds,
+  checkDigest,
   commandTypeOf,
   commandTypesOf,
+  digestOf,
+  hasConcurrentSnapshot,
   having,
-  type InstanceWarnings,
+  type InstanceChecks,
   isMethod,
   isPromiseLike,
   methodTypeProblems,
+  neededVersionOf,
+  noteResultLoss,
   type OwnCall,
-  RestoreStream,
+  sharesMemory,
   startStream,
   type Trials,
   thrownByPart,
   UnknownCommand,
+  validateWith,
+  wakeTimeOf,
 } from '@raft/core/internal';
 import {
   codecsOf,
@@ -35,10 +42,15 @@ import {
   notDeployed,
   type Packed,
   pack,
+  packResult,
   unpack,
   unpackRequest,
 } from './messages.js';
+import type { Chunks } from './sections.js';
 import type { StateMachineParts } from './source.js';
+
+/** Reads a whole stream into memory. */
+export type ReadAhead = (stream: AsyncIterable<Uint8Array>) => Promise<readonly Uint8Array[]>;
 
 /**
  * Wraps one state machine that runs beside the map. It gets only its own commands, with its own version in
@@ -53,7 +65,7 @@ export class HostedMachine {
   /** The version at which the state machine would start; 0 while some member lacks it. */
   startVersion = 0;
   /** Set by the node at its start. */
-  warnings: InstanceWarnings | undefined;
+  checks: InstanceChecks | undefined;
   readonly #codecs: MachineCodecs;
   readonly #called: (call: OwnCall) => void;
   /** Resolves to the snapshot of the initial state, once a query has had that state migrated. See `#preview`. */
@@ -62,7 +74,7 @@ export class HostedMachine {
    * The cached digest, cleared when the state machine is called or restored. Writes to the map thus do not recompute
    * it.
    */
-  #digest: string | number | undefined;
+  #digest: string | undefined;
 
   constructor(
     readonly name: string,
@@ -81,7 +93,7 @@ export class HostedMachine {
     this.#codecs = codecsOf(codec);
     this.#called = (call) => {
       this.#digest = undefined;
-      this.warnings?.changing();
+      this.checks?.changing();
       called(call);
     };
   }
@@ -97,7 +109,7 @@ export class HostedMachine {
 
   #initialWakeTime(): number | undefined {
     try {
-      return this.machine.nextWakeTime!();
+      return wakeTimeOf(this.machine);
     } catch (cause) {
       const what = `nextWakeTime() of the state machine failed on the initial state of '${this.name}'`;
       const message = `${what}: ${RaftError.from(cause).message}. Correct that method`;
@@ -121,17 +133,34 @@ export class HostedMachine {
     }
   }
 
-  digest(): string | number | undefined {
-    this.#digest ??= this.call((machine) => having(machine, 'digest')?.digest());
+  digest(): string | undefined {
+    this.#digest ??= this.call(digestOf);
     return this.#digest;
+  }
+
+  checkDigest(): void {
+    this.call(checkDigest);
+  }
+
+  /** The cluster time of the next wake-up; infinite if there is none. */
+  get wakeTime(): number {
+    return this.call(wakeTimeOf) ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Captures the state. Commands may be applied as soon as this resolves, so a stream of the live state is read first. */
+  snapshot(readAhead: ReadAhead): Promise<Chunks> {
+    return this.call(async (machine) => {
+      const stream = startStream(await machine.snapshot({ version: this.version }));
+      return hasConcurrentSnapshot(machine) ? stream : readAhead(stream);
+    });
   }
 
   check(data: Packed): CommandNeeds {
     const { machine } = this;
     const command = unpackRequest(data, this.#codecs.commands);
-    if (isMethod(machine.validate) && machine.validate(command) === false) throw new Error('validate() returned false');
+    validateWith(machine, command);
     const type = this.commandTypes && commandTypeOf(command);
-    return { part: this.name, version: versionOf(machine, command), type };
+    return { part: this.name, version: neededVersionOf(machine, command), type };
   }
 
   nameOf(data: Packed, kind: 'command' | 'query'): CallName {
@@ -176,6 +205,7 @@ export class HostedMachine {
   }
 
   query(data: Packed): Packed | Promise<Packed> {
+    this.checks?.reading();
     const needsMigration = this.version === 0 && this.startVersion > 1 && isMethod(this.machine.onVersionChange);
     if (!needsMigration) return this.#answer(data);
     this.#initial ??= this.#preview();
@@ -189,6 +219,7 @@ export class HostedMachine {
    * member does.
    */
   async #preview(): Promise<Buffer> {
+    this.checks?.changing();
     const initial = await copyOf(await this.machine.snapshot({ version: 1 }));
     const entry = { index: 0, term: 0, clusterTime: 0, wallTime: Date.now() };
     await having(this.machine, 'onVersionChange')?.onVersionChange({
@@ -207,6 +238,7 @@ export class HostedMachine {
 
   openWatch(data: Packed, context: WatchContext): Watcher {
     const { values } = this.#codecs;
+    this.checks?.reading();
     const watcher = having(this.machine, 'openWatch')?.openWatch(unpackRequest(data, values), context);
     if (watcher === undefined) {
       throw new RaftError('RAFT_INVALID_COMMAND', `the state machine '${this.name}' has no openWatch`);
@@ -241,6 +273,7 @@ export class HostedMachine {
    */
   async raise(version: number, entry: EntryContext): Promise<void> {
     if (version <= this.version) return;
+    this.checks?.reading();
     if (this.#initial !== undefined) await this.restore(Readable.from([await this.#initial]), { version: 1 });
     const previousVersion = Math.max(1, this.version);
     this.version = version;
@@ -254,21 +287,19 @@ export class HostedMachine {
   async restore(snapshot: AsyncIterable<Uint8Array>, context: SnapshotContext): Promise<void> {
     await this.#initial?.catch(() => {});
     this.#initial = undefined;
-    const stream = new RestoreStream(snapshot, () => this.warnings?.lateRead());
-    try {
-      await this.machine.restore(stream.chunks, context);
-    } catch (error) {
-      this.#fail(error);
-    }
-    stream.resolved();
-    this.warnings?.restored();
+    const restore = (chunks: AsyncIterable<Uint8Array>): void | Promise<void> =>
+      this.call((machine) => machine.restore(chunks, context));
+    await (this.checks?.restore(snapshot, restore) ?? restore(snapshot));
     this.#digest = undefined;
     this.version = context.version;
   }
 
   #resultOf(result: unknown): MachineResult {
     try {
-      return { data: pack(result, this.#codecs.values) };
+      const { values } = this.#codecs;
+      const envelope = { data: packResult(result, values) };
+      if (!sharesMemory(values)) noteResultLoss(envelope, result);
+      return envelope;
     } catch (error) {
       return { problem: RaftError.from(error).message };
     }
@@ -276,7 +307,7 @@ export class HostedMachine {
 }
 
 /** Reads a stream into one buffer. Each chunk is copied, because the stream may reuse its memory. */
-async function copyOf(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
+export async function copyOf(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   const chunks: Buffer[] = [];
   // `for await` also takes an array of chunks. Bytes in place of a stream get the advice of `startStream`.
   const isBytes = ArrayBuffer.isView(stream) && stream.byteLength > 0;

@@ -1,5 +1,6 @@
 /** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
 import { type Codec, jsonCodec, RaftError } from '@raft/core';
+import { encodeExactly } from '@raft/core/internal';
 
 export interface MachineCall {
   readonly type: 'machine';
@@ -31,7 +32,12 @@ export function codecsOf(commands: Codec<unknown> = jsonCodec()): MachineCodecs 
 }
 
 export function pack(value: unknown, codec: Codec<unknown>): Packed {
-  return value === undefined ? null : Buffer.from(codec.encode(value)).toString('base64');
+  return value === undefined ? null : Buffer.from(encodeExactly(value, codec)).toString('base64');
+}
+
+/** A result is replicated state, so every release packs it to the same bytes, also one with a `Date` or `Buffer`. */
+export function packResult(result: unknown, codec: Codec<unknown>): Packed {
+  return result === undefined ? null : Buffer.from(codec.encode(result)).toString('base64');
 }
 
 export function unpack(data: Packed, codec: Codec<unknown>): unknown {

@@ -7,6 +7,8 @@ import { RaftError } from '@raft/core';
 import { ByteQueue, withMachinesMagic } from '@raft/kv/internal';
 
 type Stream = AsyncIterable<Uint8Array>;
+/** The bytes of a section: a stream, or one that was read into memory. */
+export type Chunks = Stream | readonly Uint8Array[];
 
 function lengthOf({ length }: { readonly length: number }): Buffer {
   const bytes = Buffer.alloc(4);
@@ -14,7 +16,7 @@ function lengthOf({ length }: { readonly length: number }): Buffer {
   return bytes;
 }
 
-export async function* writeSections(header: object, streams: readonly Stream[]): AsyncGenerator<Uint8Array> {
+export async function* writeSections(header: object, streams: readonly Chunks[]): AsyncGenerator<Uint8Array> {
   try {
     yield withMachinesMagic;
     for (const stream of [[Buffer.from(JSON.stringify(header))], ...streams]) {
@@ -22,7 +24,7 @@ export async function* writeSections(header: object, streams: readonly Stream[])
       yield lengthOf([]);
     }
   } finally {
-    for (const stream of streams) await stream[Symbol.asyncIterator]().return?.();
+    for (const stream of streams) if (Symbol.asyncIterator in stream) await stream[Symbol.asyncIterator]().return?.();
   }
 }
 

@@ -93,6 +93,11 @@ export class Applier<C, R, Q, A> {
     return this.timer.busyMs;
   }
 
+  /** A number that grows with each applied entry, and while a capture reads a state into memory. */
+  get progress(): number {
+    return this.parts.applied.current + this.capturer.partsReadAhead;
+  }
+
   /** Sets the starting point: the applied index, and the state machine's `lastApplied`. */
   startAt(index: number, clusterTime: number, machineApplied: number): void {
     this.target = index;
@@ -167,7 +172,7 @@ export class Applier<C, R, Q, A> {
     for (const { reject } of this.captures) reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
     this.captures = [];
     this.parts.applied.stopWaiting();
-    this.capturer.stopWaiting?.();
+    this.capturer.stop();
     await this.running;
   }
 
@@ -468,7 +473,9 @@ export class Applier<C, R, Q, A> {
         }
         const position = { index, term: log.termAt(index)!, clusterTime: this.clusterTime };
         this.timer.busyMs = 0;
-        resolve(await (isCheckpoint ? this.checkpoint(position) : this.capturer.snapshot(position)));
+        const capture = await (isCheckpoint ? this.checkpoint(position) : this.capturer.snapshot(position));
+        resolve(capture);
+        if (!this.stopped) await capture.released;
       } catch (error) {
         reject(error);
       }

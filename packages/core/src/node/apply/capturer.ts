@@ -1,18 +1,23 @@
 import { RaftError } from '../../contracts/errors.js';
+import type { InstanceChecks } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 import { markCheckpoint } from '../../disk/checkpoint.js';
 import { joinState, startStream } from '../../disk/snapshot-format.js';
 import type { Sessions } from '../../sessions/sessions.js';
+import { chunksOf } from '../../util/chunks.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { SnapshotMethodError } from './machine-errors.js';
+import { hasConcurrentSnapshot } from './machine-values.js';
 
 /**
  * How long a restore waits for the state machine's snapshot streams to close. Without a limit, a stream that hangs
  * would keep this member from ever catching up.
  */
 const closeWithinMs = 30_000;
+/** A stream that is read into memory is copied in chunks of this size, and the event loop gets a turn after each. */
+const readAheadBytes = 64 * 1024;
 
 /** The replicated state, taken between two applies so that it can be written as a snapshot. */
 export interface Capture {
@@ -24,30 +29,41 @@ export interface Capture {
   readonly stateBytes?: number;
   /** Closes the state machine's stream, also when `stream` was never read. */
   close(): Promise<unknown>;
+  /** Set if no entry may be applied while `stream` is read. It resolves when the stream has ended or is closed. */
+  readonly released?: Promise<void> | undefined;
 }
 
 export type Position = Pick<Capture, 'index' | 'term' | 'clusterTime'>;
 
 export interface CapturerParts extends Pick<ContextWith<'machineCalls'>, 'clock' | 'logger' | 'machineCalls'> {
-  readonly stateMachine: Pick<StateMachine, 'snapshot' | 'lastApplied' | 'persistThrough'>;
+  readonly stateMachine: Pick<
+    StateMachine,
+    'snapshot' | 'concurrentSnapshot' | 'lastApplied' | 'persistThrough' | 'raftHooks'
+  >;
   readonly sessions: Pick<Sessions<unknown>, 'pieces' | 'keepsEvicted'>;
-  readonly runner: { readonly version: number };
+  readonly runner: { readonly version: number; readonly instance: Pick<InstanceChecks, 'reading'> };
 }
 
 /** Captures the sessions and the state machine. The applier calls it between two applies. */
 export class Capturer {
   /** Rejects the pending wait for the state machine's `snapshot()`; null until there has been such a wait. */
   abandon: (() => void) | null = null;
-  /** Ends the wait of `closeStreams`. */
-  stopWaiting: (() => void) | null = null;
+  /** Ends the wait of `closeStreams`, or for the release of a capture. */
+  private stopWaiting: (() => void) | null = null;
+  /** Counts the parts that were read into memory, so that a stop can tell a slow snapshot from one that hangs. */
+  partsReadAhead = 0;
+  private isStopped = false;
   /** The open streams of a persistent state machine, each as the function that closes it. */
   private readonly open = new Set<Capture['close']>();
 
-  constructor(private readonly parts: CapturerParts) {}
+  constructor(private readonly parts: CapturerParts) {
+    parts.stateMachine.raftHooks?.parts?.useReadAhead?.((stream) => this.readAhead(stream));
+  }
 
   async snapshot(position: Position): Promise<Capture> {
     const { stateMachine, runner, machineCalls } = this.parts;
     const { version } = runner;
+    runner.instance.reading();
     const isPersistent = isMethod(stateMachine.lastApplied);
     const context = isPersistent ? { version, index: position.index } : { version };
     const fail = (error: unknown): never => {
@@ -59,14 +75,53 @@ export class Capturer {
     } catch (error) {
       return fail(error);
     }
-    const close = async (): Promise<unknown> => chunks.return?.().finally(() => this.open.delete(close));
+    let release = (): void => {};
+    const released = hasConcurrentSnapshot(stateMachine)
+      ? undefined
+      : new Promise<void>((resolve) => {
+          release = resolve;
+        });
+    const close = async (): Promise<unknown> => {
+      // The snapshot is discarded, and a generator that hangs never closes. So commands do not wait for it.
+      release();
+      return chunks.return?.().finally(() => this.open.delete(close));
+    };
+    // A stream that holds up commands is watched like the call of `snapshot`.
+    const kind = released === undefined ? 'stream' : 'snapshot';
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
-      const result = await machineCalls.track('stream', chunks.next()).catch(fail);
-      if (result.done === true) this.open.delete(close);
+      const result = await machineCalls.track(kind, chunks.next()).catch(fail);
+      if (result.done !== true) return result;
+      this.open.delete(close);
+      release();
       return result;
     };
     if (isPersistent) this.open.add(close);
-    return { ...position, stream: this.withSessions({ [Symbol.asyncIterator]: () => ({ next }) }), close };
+    if (released !== undefined) this.stopWaiting = release;
+    const stream = this.withSessions({ [Symbol.asyncIterator]: () => ({ next }) });
+    return { ...position, stream, close, released };
+  }
+
+  /** Ends every wait but that for a call of the state machine. */
+  stop(): void {
+    this.isStopped = true;
+    this.stopWaiting?.();
+  }
+
+  private async readAhead(stream: AsyncIterable<Uint8Array>): Promise<readonly Uint8Array[]> {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of chunksOf(this.counted(stream), readAheadBytes)) {
+      chunks.push(chunk);
+      await new Promise<void>((resolve) => this.parts.clock.defer(resolve));
+    }
+    return chunks;
+  }
+
+  private async *counted(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const part of stream) {
+      if (this.isStopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
+      this.partsReadAhead++;
+      yield part;
+    }
   }
 
   /**

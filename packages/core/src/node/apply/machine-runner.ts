@@ -9,7 +9,6 @@ import type { LogPosition } from '../../log/terms.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import { having, isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { RestoreStream } from '../../util/restore-stream.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
@@ -20,8 +19,9 @@ import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
 import { type SlowCalls, slowCallMs } from '../telemetry/slow-calls.js';
 import { diskAdvice } from './disk-advice.js';
+import { InstanceGuard, isInstanceMistake } from './instance-guard.js';
 import { describeFailure, type MethodCall, methodFailure } from './machine-errors.js';
-import { MachineWarnings } from './machine-warnings.js';
+import { checkDigest, digestOf, wakeTimeOf } from './machine-values.js';
 
 /** What runs for an entry: a method of the state machine, or `decode` of its codec. */
 type EntryMethod = MethodCall['method'] | 'decode';
@@ -34,6 +34,8 @@ function failure({ index, term }: LogEntry, method: EntryMethod, error: unknown,
   const message = `${what}. The node has stopped without skipping the entry; ${diskAdvice(error) ?? next}`;
   return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { index, term, method } });
 }
+
+type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 const fixAdvice = 'fix the state machine and start it again';
 
@@ -55,7 +57,7 @@ export class MachineRunner<C, R> {
   /** The state has not changed after this index. */
   changedAt = 0;
   readonly outcomes: Outcomes;
-  readonly warnings: MachineWarnings;
+  readonly instance: InstanceGuard;
   /**
    * Whether an earlier process may have applied the entry. `ReplayCheck` then decides whether an unknown command stops
    * the node.
@@ -69,6 +71,9 @@ export class MachineRunner<C, R> {
    */
   private readonly tracksCalls: boolean;
   private lastCall: OwnCall | undefined;
+  /** The call of the last command, and what `takeCall` returns. Both are reused, so that a command allocates neither. */
+  private readonly commandCall: Mutable<OwnCall> = { part: wholeMachine, kind: 'command', type: undefined };
+  private readonly taken: Mutable<CallOutcome> = { ...this.commandCall, rejection: undefined, outcome: 0 };
   private lastRejection: CommandRejected | undefined;
   /** The command that is being applied, in case it turns out to be slow. */
   private command: unknown;
@@ -77,24 +82,34 @@ export class MachineRunner<C, R> {
     private readonly options: NodeOptions<C, R>,
     private readonly log: { readonly replayedTo: number } = { replayedTo: 0 },
     private readonly slowCalls?: Pick<SlowCalls, 'add'>,
+    onFailure: (error: RaftError) => void = () => {},
   ) {
     const { stateMachine, hooks, code } = options;
     this.outcomes = new Outcomes(hooks.digestCoversResults?.(stateMachine) !== true);
-    this.warnings = new MachineWarnings(options, stateMachine);
-    hooks.parts?.useWarnings?.((part, instance) => new MachineWarnings(options, instance, part));
+    this.instance = new InstanceGuard(options, onFailure, stateMachine);
+    hooks.parts?.useChecks?.((part, instance) => new InstanceGuard(options, onFailure, instance, part));
     this.tracksCalls = code.isReplayed && hooks.parts?.takeCall === undefined;
   }
 
-  /** What the application's code did with the entry that was just applied; undefined if it was not called. */
+  /**
+   * What the application's code did with the entry that was just applied; undefined if it was not called. The next call
+   * overwrites the result.
+   */
   takeCall(index: number): CallOutcome | undefined {
     const { lastRejection: rejection } = this;
     const call = this.lastCall ?? this.options.hooks.parts?.takeCall?.();
     this.lastCall = undefined;
     this.lastRejection = undefined;
     if (call === undefined) return undefined;
-    const { part, kind, type, checksum } = call;
+    const { taken } = this;
+    const { checksum } = call;
     const succeeded = checksum === undefined ? this.outcomes.at(index) : checksum | (1 << 31);
-    return { part, kind, type, rejection, outcome: rejection === undefined ? succeeded : rejectedOutcome };
+    taken.part = call.part;
+    taken.kind = call.kind;
+    taken.type = call.type;
+    taken.rejection = rejection;
+    taken.outcome = rejection === undefined ? succeeded : rejectedOutcome;
+    return taken;
   }
 
   /** Names the entry that is being applied, or just was. */
@@ -109,9 +124,13 @@ export class MachineRunner<C, R> {
 
   /** The digest of each of the application's state machines, by name. */
   digests(): Readonly<Record<string, string>> {
-    const digests = this.callDigest(() => this.readDigests());
-    this.warnings.checkDigests(Object.values(digests));
-    return digests;
+    return this.callDigest(() => this.readDigests());
+  }
+
+  /** Call it at the start, so that a digest that is no hash stops the node before it has served anything. */
+  checkDigests(): void {
+    const { stateMachine, hooks } = this.options;
+    this.callDigest(hooks.parts?.checkDigests ?? (() => checkDigest(stateMachine)));
   }
 
   /** Runs `read`, which calls the state machine's `digest`, and names that method if it is slow or throws. */
@@ -132,7 +151,7 @@ export class MachineRunner<C, R> {
   private readDigests(): Readonly<Record<string, string>> {
     const { stateMachine, hooks } = this.options;
     if (hooks.parts?.digests !== undefined) return hooks.parts.digests();
-    const digest = String(having(stateMachine, 'digest')?.digest() ?? '');
+    const digest = digestOf(stateMachine) ?? '';
     return digest === '' ? {} : { [wholeMachine]: digest };
   }
 
@@ -148,19 +167,24 @@ export class MachineRunner<C, R> {
     snapshot: SnapshotMetadata,
     machineCalls: Pick<MachineCalls, 'track'>,
   ): Promise<void> {
-    const stream = new RestoreStream(source, () => this.warnings.lateRead());
-    const restore = async (): Promise<void> => {
-      await this.options.stateMachine.restore(stream.chunks, restoreContext(snapshot, this.version));
-      stream.resolved();
+    const context = restoreContext(snapshot, this.version);
+    let hasStoreFailed = false;
+    const stored = async function* (): AsyncGenerator<Uint8Array> {
+      try {
+        yield* source;
+      } catch (error) {
+        hasStoreFailed = true;
+        throw error;
+      }
     };
     try {
-      await machineCalls.track('restore', restore());
+      const restored = this.instance.restore(stored(), (chunks) => this.options.stateMachine.restore(chunks, context));
+      await machineCalls.track('restore', restored);
     } catch (error) {
       // An error of the store only passes through `restore`.
-      if (stream.hasFailed) throw error;
+      if (hasStoreFailed) throw error;
       throw methodFailure({ method: 'restore', place: `on the snapshot at entry ${snapshot.index}` }, error);
     }
-    this.warnings.restored();
   }
 
   warnOfRestoredState(): void {
@@ -177,12 +201,8 @@ export class MachineRunner<C, R> {
 
   /** Refreshes `wakeTime` from the state machine. Call it between applies, whenever the state may have changed. */
   readWakeTime(): void {
-    const { stateMachine } = this.options;
     try {
-      const time = isMethod(stateMachine.nextWakeTime) ? (stateMachine.nextWakeTime() ?? undefined) : undefined;
-      // Convert to a number: a database driver may return a bigint, on which the leader's timer arithmetic would throw.
-      this.wakeTime = time === undefined ? undefined : Number(time);
-      if (Number.isNaN(this.wakeTime)) this.warnings.invalidWakeTime();
+      this.wakeTime = wakeTimeOf(this.options.stateMachine);
     } catch (error) {
       throw methodFailure({ method: 'nextWakeTime', place: `after entry ${this.changedAt}` }, error);
     }
@@ -193,7 +213,7 @@ export class MachineRunner<C, R> {
     const { stateMachine, hooks, codec, skipEntries } = this.options;
     const { version } = this;
     this.appliedCommands++;
-    this.warnings.changing();
+    this.instance.changing();
     if (index <= this.log.replayedTo) this.replayedCommands++;
     this.changedAt = index;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
@@ -207,7 +227,10 @@ export class MachineRunner<C, R> {
       // proposed it.
       const needed = isMethod(stateMachine.versionOf) ? (stateMachine.versionOf(command) ?? 1) : 1;
       if (needed > version) return this.tooNew(index, needed);
-      if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'command', type: commandTypeOf(command) };
+      if (this.tracksCalls) {
+        this.commandCall.type = commandTypeOf(command);
+        this.lastCall = this.commandCall;
+      }
       if (stateMachine.commandTypes !== undefined) this.checkKnown(command);
       if (this.wasRejected(index)) hooks.keepRejected?.(index, keptRejection);
       method = 'apply';
@@ -285,9 +308,9 @@ export class MachineRunner<C, R> {
   ): undefined | Promise<undefined> {
     const { index, term, clusterTime, wallTime } = entry;
     this.changedAt = index;
-    this.warnings.changing();
+    this.instance.changing();
     const fail = (error: unknown): never => {
-      throw failure(entry, method, error, fixAdvice);
+      throw isInstanceMistake(error) ? error : failure(entry, method, error, fixAdvice);
     };
     try {
       const done = hook({ index, term, clusterTime, wallTime, version: this.version });
@@ -330,6 +353,7 @@ export class MachineRunner<C, R> {
   /** `CommandRejected` is a result. Any other error stops the node, because only an operator may skip an entry. */
   private thrown(entry: LogEntry, method: EntryMethod, error: unknown): Rejection {
     const { index, term } = entry;
+    if (isInstanceMistake(error)) throw error;
     if (error instanceof UnknownCommand && !this.wasAppliedBefore(entry)) throw this.lacking(entry, error);
     if (error instanceof CommandRejected) this.lastRejection = error;
     if (error instanceof CommandRejected) return this.reject(index, commandRejected(index, error));

@@ -40,7 +40,7 @@ export class CatchUpCheck {
     // Without a leader, no digests are kept and this check is skipped. The periodic comparison still runs.
     const index = await digestBarrier().catch(() => 0);
     const ours = replayGuard.digestsAt(index);
-    if (ours === undefined) return;
+    if (ours === undefined || Object.keys(ours).length === 0) return;
     const theirs = await this.collect(others, index, ours, others.length - enough + 1);
     for (const [part, digest] of Object.entries(ours)) {
       const agreed = agreeing(new Map([...theirs].map(([id, digests]) => [id, digests[part]])), enough);

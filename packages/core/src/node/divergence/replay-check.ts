@@ -68,11 +68,12 @@ export class ReplayCheck {
   }
 
   wasRejected(index: number): boolean {
-    return this.outcomes.get(index) === rejectedOutcome;
+    return index <= this.through && this.outcomes.get(index) === rejectedOutcome;
   }
 
   /** Whether the entry has a recorded outcome, which differs from its outcome in this replay. */
   differs(index: number, call: CallOutcome | undefined): boolean {
+    if (index > this.through) return false;
     const before = this.outcomes.get(index);
     // Without a `call`, core has rejected the command before it reached the state machine.
     return before !== undefined && before !== (call?.outcome ?? rejectedOutcome);
@@ -112,7 +113,7 @@ export class ReplayCheck {
       if (index <= this.lastDigestAt) this.otherResults.add(kind);
       else if (this.otherResults.has(kind)) return;
     }
-    this.note(call.part, { what: `${describeCall(call)} in entry ${index} ${change}`, index, call });
+    this.note(call.part, { what: `${describeCall(call)} in entry ${index} ${change}`, index, call: { ...call } });
   }
 
   private note(part: string, difference: Difference): void {

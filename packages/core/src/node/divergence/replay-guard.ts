@@ -6,6 +6,7 @@ import { type ReplayRecord, readReplayRecords, removeReplayRecords } from '../..
 import type { RaftLog } from '../../log/raft-log.js';
 import type { LogPosition } from '../../log/terms.js';
 import type { Sessions } from '../../sessions/sessions.js';
+import { isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
 import type { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection } from './own-calls.js';
@@ -78,7 +79,10 @@ export class ReplayGuard {
     const snapshotIndex = (): number => log.snapshot?.index ?? 0;
     this.recorder = options.checkReplay ? new ReplayRecorder({ options, digests, snapshotIndex, onFailure }) : null;
     runner.wasRejected = (index) => this.check.wasRejected(index);
-    runner.wasAppliedBefore = (entry) => entry.index <= this.check.through || this.check.isUnrecorded(entry);
+    // 0.13.0 kept no records for a class without a digest, so its log may hold acknowledged commands of any type.
+    const hasDigest = isMethod(options.stateMachine.digest);
+    runner.wasAppliedBefore = (entry) =>
+      entry.index <= this.check.through || (hasDigest && this.check.isUnrecorded(entry));
   }
 
   /** The entries up to here are replayed and checked before the node takes part in its cluster. */
@@ -122,7 +126,7 @@ export class ReplayGuard {
   poll(isIdle: boolean): void {
     if (this.isHolding) return;
     try {
-      this.recorder?.record(isIdle);
+      this.recorder?.tick(isIdle);
     } catch (error) {
       this.parts.onFailure(RaftError.from(error, 'RAFT_STATE_MACHINE_FAILED'));
     }

@@ -1,8 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { BatchOp } from '../../contracts/storage.js';
-import { replayKey } from '../../disk/keys.js';
-import { setRecord } from '../../disk/record.js';
-import { type ReplayRecord, removeReplayRecords } from '../../disk/replay-records.js';
+import { type FlatReplayRecord, removeReplayRecords, setReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { NodeOptions } from '../context/context.js';
@@ -12,6 +10,12 @@ import type { NodeOptions } from '../context/context.js';
  * delay a command's result.
  */
 const quickDigestMs = 5;
+
+/**
+ * From this many calls per millisecond on, records wait for the tick. A write costs more than the time that is charged for
+ * it, because the log's next sync must flush it too.
+ */
+const busyCallsPerMs = 4;
 
 export interface ReplayRecorderParts {
   readonly options: NodeOptions;
@@ -23,22 +27,25 @@ export interface ReplayRecorderParts {
 
 /**
  * Stores the replay records (outcomes and state digests) that `ReplayCheck` compares after a restart. Their writes are
- * neither synced nor awaited. A write begins before the command's caller gets its result, unless writes or digests have
- * used up their time budget; the next tick then catches up.
+ * neither synced nor awaited. A write begins before the command's caller gets its result, unless the node is busy, or
+ * writes or digests have used up their time budget; the next tick then catches up.
  *
  * Invariant: after the first write, the storage always holds at least one record, because old records are removed only
  * in the batch that writes a new one.
  */
 export class ReplayRecorder {
-  private outcomes: [index: number, outcome: number][] = [];
+  private outcomes: number[] = [];
   /** The newest record, while it lacks its digests. */
-  private undigested: ReplayRecord | null = null;
+  private undigested: FlatReplayRecord | null = null;
   private term = 0;
   /** Records that wait for a write, by index. */
-  private readonly waiting = new Map<number, ReplayRecord>();
+  private readonly waiting = new Map<number, FlatReplayRecord>();
   private writing: Promise<void> | null = null;
   private removedTo = 0;
   private digestMs = 0;
+  private tickedAt = Number.NEGATIVE_INFINITY;
+  private callsSinceTick = 0;
+  private isBusy = false;
   private readonly digestBudget: TimeBudget;
   private readonly writeBudget: TimeBudget;
 
@@ -48,26 +55,38 @@ export class ReplayRecorder {
   }
 
   add({ index, term }: LogPosition, outcome: number): void {
-    this.outcomes.push([index, outcome]);
+    this.outcomes.push(index, outcome);
     this.term = term;
+    this.callsSinceTick++;
   }
 
   /**
-   * Records the collected outcomes now, unless such writes have used up their time budget. Call it after a batch of
-   * entries, before the state changes again.
+   * Records the collected outcomes now, unless the node is busy or such writes have used up their time budget. Call it
+   * after a batch of entries, before the state changes again.
    */
   recordSoon(): void {
+    // A tick that finds an entry half applied can take no digest, so the next batch does.
+    if (this.isBusy && this.undigested === null) return;
     if (this.outcomes.length === 0 || !this.writeBudget.hasTime) return;
     this.record(this.digestMs < quickDigestMs);
+  }
+
+  /** Records what has waited for the tick. See `record` for `mayDigest`. */
+  tick(mayDigest: boolean): void {
+    const now = this.parts.options.clock.now();
+    this.isBusy = this.callsSinceTick > busyCallsPerMs * (now - this.tickedAt);
+    this.tickedAt = now;
+    this.callsSinceTick = 0;
+    this.record(mayDigest);
   }
 
   /**
    * Writes the collected outcomes as a replay record. `mayDigest` allows adding state digests: pass true only if the
    * state is exactly that after the last entry given to `add`.
    */
-  record(mayDigest: boolean): void {
+  private record(mayDigest: boolean): void {
     if (this.outcomes.length > 0) {
-      this.undigested = { index: this.outcomes.at(-1)![0], term: this.term, outcomes: this.outcomes };
+      this.undigested = { index: this.outcomes.at(-2)!, term: this.term, outcomes: this.outcomes };
       this.outcomes = [];
       this.waiting.set(this.undigested.index, this.undigested);
     }
@@ -105,7 +124,7 @@ export class ReplayRecorder {
   private write(): void {
     if (this.writing !== null || this.waiting.size === 0) return;
     const { options, snapshotIndex, onFailure } = this.parts;
-    const ops: BatchOp[] = [...this.waiting].map(([index, record]) => setRecord(replayKey(index), record));
+    const ops: BatchOp[] = Array.from(this.waiting.values(), setReplayRecord);
     this.waiting.clear();
     if (snapshotIndex() > this.removedTo) {
       this.removedTo = snapshotIndex();

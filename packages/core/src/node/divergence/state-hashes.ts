@@ -1,7 +1,8 @@
 import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
-import { having, isMethod } from '../../util/optional-methods.js';
+import { isMethod } from '../../util/optional-methods.js';
+import { digestOf } from '../apply/machine-values.js';
 import type { StateHash } from '../loop/peer-payloads.js';
 
 /** All members hash their state every this many entries. */
@@ -68,7 +69,7 @@ export class StateHashes {
 
   private digests(): Pick<StateHash, 'state' | 'parts'> {
     return this.callDigest(() => {
-      const state = String(having(this.stateMachine, 'digest')?.digest() ?? '');
+      const state = digestOf(this.stateMachine) ?? '';
       const parts = state === '' ? this.partDigests() : undefined;
       return parts === undefined ? { state } : { state, parts };
     });

@@ -4,36 +4,54 @@ import type { Codec } from '../../contracts/state-machine.js';
 import type { ResultCodec } from '../../sessions/result-text.js';
 import { type Holder, stringify, withoutParsing } from '../../util/json-text.js';
 import { decodeWithAttachments, hasAttachments } from './attachments.js';
-import { findJsonLoss, type JsonLoss } from './json-loss.js';
-
-function encodeJson(value: unknown): Uint8Array {
-  return Buffer.from(jsonTextOf({ value }));
-}
-
-const lossOf = ({ value }: Holder): JsonLoss | null => findJsonLoss(value);
+import { exact, findJsonLoss, type JsonLoss, type LossSearch, lenient } from './json-loss.js';
+import { resultLossOf } from './result-loss.js';
 
 /**
- * The JSON text of `holder.value`, as the JSON codec writes it. Lazy properties made by `defineJsonText` are written
- * without being parsed.
+ * This accepts a `Date` or `Buffer`: a user's codec that wraps it may convert them back, and the results that it encodes are
+ * replicated state. `encodeExactly` and the log's form reject them.
+ */
+function encodeJson(value: unknown): Uint8Array {
+  return Buffer.from(textOf({ value }, lenient));
+}
+
+/**
+ * The JSON text of `holder.value`. Throws `RAFT_INVALID_COMMAND` for a value that JSON would lose, or turn into another
+ * type. Lazy properties made by `defineJsonText` are written without being parsed.
  *
  * @internal For the servers of other `@raft` packages.
  */
 export function jsonTextOf(holder: Holder): string {
+  return textOf(holder, exact);
+}
+
+/**
+ * Like `codec.encode`, but the JSON codec also rejects a `Date` or `Buffer`.
+ * @internal
+ */
+export function encodeExactly<T>(value: T, codec: Codec<T>): Uint8Array {
+  return sharesMemory(codec) ? codec.encode(value) : Buffer.from(jsonTextOf({ value }));
+}
+
+const exactLossOf = ({ value }: Holder): JsonLoss | null => findJsonLoss(value, exact);
+const lenientLossOf = ({ value }: Holder): JsonLoss | null => findJsonLoss(value, lenient);
+
+function textOf(holder: Holder, search: LossSearch): string {
   let text: string | undefined;
   try {
     text = stringify(holder);
   } catch (cause) {
-    throw unserializable(holder.value, cause);
+    throw unserializable(holder.value, search, cause);
   }
-  const loss = withoutParsing(lossOf, holder);
+  const loss = withoutParsing(search.isExact ? exactLossOf : lenientLossOf, holder);
   if (loss !== null) throw lossy(loss);
   if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
   return text;
 }
 
-function unserializable(value: unknown, cause: unknown): RaftError {
+function unserializable(value: unknown, search: LossSearch, cause: unknown): RaftError {
   try {
-    const loss = findJsonLoss(value, new Set());
+    const loss = findJsonLoss(value, { ...search, ancestors: new Set() });
     if (loss !== null) return lossy(loss, { cause });
   } catch {
     // The search failed too, because a getter threw or the nesting is too deep. Fall back to the general error below.
@@ -43,7 +61,8 @@ function unserializable(value: unknown, cause: unknown): RaftError {
 
 function lossy(loss: JsonLoss, options?: ErrorOptions): RaftError {
   const path = `command${loss.path}`;
-  const message = `${path} is ${loss.what}, which JSON cannot represent: convert it, or give the node another codec`;
+  const how = loss.conversion === undefined ? '' : ` with ${loss.conversion}`;
+  const message = `${path} is ${loss.what}, which JSON cannot represent: convert it${how}, or give the node another codec`;
   return new RaftError('RAFT_INVALID_COMMAND', message, { ...options, details: { path } });
 }
 
@@ -53,8 +72,8 @@ function decodeJson<T>(bytes: Uint8Array): T {
 }
 
 /**
- * Commands as UTF-8 JSON: the default. A command with a value that JSON would lose, such as a `Map` or `NaN`, is
- * rejected with `RAFT_INVALID_COMMAND` and the value's path before it is proposed. An object with `toJSON` arrives in
+ * Commands as UTF-8 JSON: the default. A command with a value that JSON would change, such as a `Map`, `NaN`, a `Date` or a
+ * `Buffer`, is rejected with `RAFT_INVALID_COMMAND` and the value's path before it is proposed. Another object with `toJSON` arrives in
  * that form, a class instance as a plain object, and properties that are `undefined` or functions are left out.
  */
 export function jsonCodec<T>(): Codec<T> {
@@ -75,6 +94,7 @@ export const rawCodec: Codec<Uint8Array> = Object.freeze({
 /**
  * Whether a decoded command may share memory with its encoded bytes. This is assumed of every codec except the built-in
  * JSON codec.
+ * @internal
  */
 export function sharesMemory<T>(codec: Codec<T>): boolean {
   return codec.encode !== encodeJson || codec.decode !== decodeJson;
@@ -89,12 +109,16 @@ const byCommandCodec = Uint8Array.of(0);
 
 /**
  * The codec for the cached results of session commands. Those results are replicated state, so every release must
- * encode a result to the same bytes. JSON results are therefore not checked for values that JSON would lose. Such a
- * check would also come too late to reject the command.
+ * encode a result to the same bytes. So a value that JSON would change is encoded all the same, and `lossOf` only tells
+ * its caller.
  */
 export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefined): ResultCodec<R> {
-  if (given !== undefined) return given?.encode === encodeJson ? { ...given, encode: encodeUnchecked } : given;
+  if (given !== undefined) {
+    if (given?.encode !== encodeJson) return given;
+    return { ...given, encode: encodeUnchecked, lossOf: sharesMemory(given) ? undefined : resultLossOf };
+  }
   return {
+    lossOf: codec.encodesAnyValue === true ? undefined : resultLossOf,
     isJson: codec.encodesAnyValue !== true,
     encode: (result) =>
       codec.encodesAnyValue === true ? Buffer.concat([byCommandCodec, codec.encode(result)]) : encodeUnchecked(result),

@@ -1,4 +1,4 @@
-import { isBoxedPrimitive, isMap, isNativeError, isRegExp, isSet } from 'node:util/types';
+import { isBoxedPrimitive, isDate, isMap, isNativeError, isRegExp, isSet } from 'node:util/types';
 
 /** A part of a value that JSON cannot represent. */
 export interface JsonLoss {
@@ -9,40 +9,61 @@ export interface JsonLoss {
   path: string;
   /** Describes the unsupported value in words for an error message, such as `a Map` or `NaN`. */
   readonly what: string;
+  /** The call that makes it a JSON value, if there is a usual one. */
+  readonly conversion?: string;
 }
 
+/** What `findJsonLoss` looks for. */
+export interface LossSearch {
+  /** Whether a `Date` or `Buffer` counts, which JSON turns into another type. */
+  readonly isExact: boolean;
+  /** An empty set, unless the value is known to have no cycle. */
+  readonly ancestors?: Set<object>;
+}
+
+export const exact: LossSearch = { isExact: true };
+export const lenient: LossSearch = { isExact: false };
+
 /**
- * Finds the first part of `value` that `JSON.stringify` would lose or reject. An object with `toJSON` chooses its own
+ * Finds the first part of `value` that `JSON.stringify` would lose or reject. A user's object with `toJSON` chooses its own
  * form and is not inspected. Properties that are `undefined` or functions count as absent, and a class instance as its
  * own properties.
  *
- * Pass `ancestors`, an empty set, unless the value is known to have no cycle. Without it nothing is allocated for a
- * valid value, which matters on the write path.
+ * Without `ancestors` nothing is allocated for a valid value, which matters on the write path.
  */
-export function findJsonLoss(value: unknown, ancestors?: Set<object>): JsonLoss | null {
+export function findJsonLoss(value: unknown, search: LossSearch = exact): JsonLoss | null {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return null;
   if (typeof value === 'number') return Number.isFinite(value) ? null : { path: '', what: String(value) };
   if (value === undefined) return { path: '', what: 'undefined' };
-  if (typeof (value as { toJSON?: unknown }).toJSON === 'function') return null;
+  const { toJSON } = value as { toJSON?: unknown };
+  if (typeof toJSON === 'function') return search.isExact ? changedType(value, toJSON) : null;
   if (typeof value !== 'object') {
     return { path: '', what: typeof value === 'bigint' ? 'a BigInt' : `a ${typeof value}` };
   }
+  const { ancestors } = search;
   if (ancestors?.has(value)) return { path: '', what: 'a circular reference' };
   ancestors?.add(value);
-  const loss = Array.isArray(value) ? inArray(value, ancestors) : inObject(value, ancestors);
+  const loss = Array.isArray(value) ? inArray(value, search) : inObject(value, search);
   ancestors?.delete(value);
   return loss;
 }
 
-function inArray(items: readonly unknown[], ancestors: Set<object> | undefined): JsonLoss | null {
+function changedType(value: unknown, toJSON: unknown): JsonLoss | null {
+  if (toJSON === Buffer.prototype.toJSON) return { path: '', what: 'a Buffer', conversion: "toString('base64')" };
+  // A date of another realm, as under Jest, has another `toJSON`.
+  const isPlainDate = toJSON === Date.prototype.toJSON || (isDate(value) && !((value as object) instanceof Date));
+  return isPlainDate ? { path: '', what: 'a Date', conversion: 'toISOString() or getTime()' } : null;
+}
+
+function inArray(items: readonly unknown[], search: LossSearch): JsonLoss | null {
   for (let i = 0; i < items.length; i++) {
-    const loss = findJsonLoss(items[i], ancestors);
+    const loss = findJsonLoss(items[i], search);
     if (loss !== null) return below(`[${i}]`, loss);
   }
   return null;
 }
 
-function inObject(object: object, ancestors: Set<object> | undefined): JsonLoss | null {
+function inObject(object: object, search: LossSearch): JsonLoss | null {
   if (Object.getPrototypeOf(object) !== Object.prototype) {
     if (isBoxedPrimitive(object)) return findJsonLoss(object.valueOf());
     const type = opaqueType(object);
@@ -52,7 +73,7 @@ function inObject(object: object, ancestors: Set<object> | undefined): JsonLoss 
     const value = (object as Record<string, unknown>)[key];
     if (typeof value === 'string' || value === undefined || typeof value === 'function') continue;
     if (!Object.hasOwn(object, key)) continue;
-    const loss = findJsonLoss(value, ancestors);
+    const loss = findJsonLoss(value, search);
     if (loss !== null) return below(/^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`, loss);
   }
   return null;

@@ -1,6 +1,7 @@
 import type { CallOptions, ReadResult } from '../../api/types.js';
 import type { Timer } from '../../contracts/clock.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import type { InstanceChecks } from '../../contracts/machine-hooks.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
@@ -29,6 +30,7 @@ export interface ReadSource extends NodeContext {
   readonly reads: ReadIndexes;
   readonly applied: AppliedIndex;
   readonly machineCalls: MachineCalls;
+  readonly runner: { readonly instance: Pick<InstanceChecks, 'reading'> };
   leaseUntil(): number;
 }
 
@@ -173,6 +175,7 @@ export class Consistencies {
         return;
       }
       call.stage = 'answer';
+      this.source.runner.instance.reading();
       const slices = isMethod(call.machine.queryInSlices) ? call.machine.queryInSlices(call.query) : undefined;
       if (slices !== undefined) return this.slice(call, slices, index);
       const value = call.machine.query(call.query);

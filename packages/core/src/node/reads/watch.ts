@@ -1,5 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
+import type { InstanceChecks } from '../../contracts/machine-hooks.js';
 import { shown, shownNumber } from '../../contracts/shown.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
@@ -28,7 +29,9 @@ export interface WatchBatch<E> {
   readonly index: number;
 }
 
-type WatchParts = ContextWith<'applied' | 'calls'>;
+type WatchParts = ContextWith<'applied' | 'calls'> & {
+  readonly runner: { readonly instance: Pick<InstanceChecks, 'reading'> };
+};
 
 interface Taken {
   events: readonly unknown[];
@@ -120,6 +123,7 @@ export function watchState<E>(
 
   const take = (): ReturnType<Watcher['take']> => {
     checkRestore();
+    parts.runner.instance.reading();
     watcher ??= stateMachine.openWatch!(query, { from, notify: () => call?.takeAt(applied.current + 1) });
     const taken = watcher.take();
     if (taken.events.length > 0) isUnplaced = false;

@@ -172,10 +172,7 @@ function withState<C, R, Q, A>(
   const repairManager = new RepairManager({ ...below, snapshots: (): Snapshots => snapshots });
   const stateHashes = new StateHashes(
     stateMachine,
-    (stateHash) => {
-      below.runner.warnings.checkDigests([stateHash.state, ...Object.values(stateHash.parts ?? {})]);
-      consistencyCheck.reached(stateHash);
-    },
+    (stateHash) => consistencyCheck.reached(stateHash),
     () => options.hooks.parts?.digests?.(),
     (read) => below.runner.callDigest(read),
   );

@@ -22,6 +22,8 @@ export interface StopTimes {
    * that the default timeout does not cut the removal short.
    */
   readonly leaveMs: number;
+  /** Whether the caller has passed `timeoutMs`, which then also limits the last snapshot. */
+  readonly isLimited: boolean;
 }
 
 export function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: StopOptions): StopTimes {
@@ -33,6 +35,7 @@ export function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs 
     // release locks that are in use.
     releaseAfterMs: typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined,
     leaveMs: given === undefined ? Number.POSITIVE_INFINITY : timeoutMs,
+    isLimited: given !== undefined,
   };
 }
 

@@ -61,7 +61,7 @@ export async function load<C, R, Q, A>(
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
   const { log } = start.state;
   log.replayedTo = log.lastIndex;
-  const runner = new MachineRunner<C, R>(options, log, machineCalls.slow);
+  const runner = new MachineRunner<C, R>(options, log, machineCalls.slow, onFailed);
   const onFailure = (error: unknown): void => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
   const replayGuard = await ReplayGuard.load({ options, runner, log, onFailure });
   const recovered = await recoverState({
@@ -77,6 +77,7 @@ export async function load<C, R, Q, A>(
     },
     onFailure,
   });
+  runner.checkDigests();
   // The state machine now matches the restored or recovered log. Remove the marker, so that later starts use its
   // `lastApplied` without this check.
   if (last !== undefined) await storage.delete(inheritedEndKey, { sync: true });

@@ -1,5 +1,11 @@
+import type { Clock, Timer } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Parts } from './parts.js';
+
+/** The limits of the last snapshot in a stop without `timeoutMs`: in all, and without progress. */
+const longestMs = 60_000;
+const stalledMs = 5_000;
+const pollMs = 250;
 
 /** Whether a restart would run the application's code on entries that it has applied already. */
 export function needsStopSnapshot<C, R, Q, A>({ replayGuard, replica, options }: Parts<C, R, Q, A>): boolean {
@@ -7,8 +13,11 @@ export function needsStopSnapshot<C, R, Q, A>({ replayGuard, replica, options }:
   return takesSnapshots && (replayGuard?.lastCallIndex ?? 0) > (replica.log.snapshot?.index ?? 0);
 }
 
-/** Stops applying and takes a last snapshot, so that the next start replays nothing, whatever code it has. Never rejects. */
-export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, timeoutMs: number): Promise<void> {
+/**
+ * Stops applying and takes a last snapshot, so that the next start replays nothing, whatever code it has. Without
+ * `timeoutMs`, it waits for as long as the snapshot makes progress, up to `longestMs`. Never rejects.
+ */
+export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, timeoutMs?: number): Promise<void> {
   const { applier, snapshots, clock, options } = parts;
   const take = async (): Promise<void> => {
     await applier.finish();
@@ -16,11 +25,18 @@ export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, tim
     for (let i = 0; i < 2 && needsStopSnapshot(parts); i++) await snapshots.snapshotter.take();
   };
   const problem = await new Promise<string | null>((resolve) => {
-    const timer = clock.setTimer(() => {
+    const giveUp = (reason: string): void => {
       applier.abandonCapture();
       snapshots.snapshotter.abandon();
-      resolve(`it took more than the ${Math.round(timeoutMs)} ms that the stop had left`);
-    }, timeoutMs);
+      resolve(reason);
+    };
+    const timer =
+      timeoutMs === undefined
+        ? whenStalled(clock, () => applier.progress + snapshots.snapshotter.progress, giveUp)
+        : clock.setTimer(
+            () => giveUp(`it took more than the ${Math.round(timeoutMs)} ms that the stop had left`),
+            timeoutMs,
+          );
     take()
       .then(
         () => resolve(null),
@@ -33,4 +49,19 @@ export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, tim
     { reason: problem },
     'stopping without a last snapshot: nothing is lost, but the next start replays the log, and is refused if changed code leaves another state',
   );
+}
+
+/** Calls `giveUp` once `progress` has stood still for `stalledMs`, or after `longestMs`. */
+function whenStalled(clock: Clock, progress: () => number, giveUp: (reason: string) => void): Timer {
+  const startedAt = clock.now();
+  let last = { progress: progress(), at: startedAt };
+  const poll = (): void => {
+    const now = clock.now();
+    if (progress() !== last.progress) last = { progress: progress(), at: now };
+    if (now - startedAt >= longestMs) giveUp(`it took more than ${longestMs} ms`);
+    else if (now - last.at >= stalledMs) giveUp(`it made no progress for ${stalledMs} ms`);
+    else timer = clock.setTimer(poll, pollMs);
+  };
+  let timer = clock.setTimer(poll, pollMs);
+  return { cancel: () => timer.cancel() };
 }

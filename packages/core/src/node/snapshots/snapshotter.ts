@@ -56,8 +56,10 @@ export interface SnapshotterParts extends ContextWith<'store'> {
   onFailed(error: RaftError, kind: 'snapshot' | 'copy'): void;
 }
 
-/** Writes the state machine's state to disk in chunks, while entries continue to be applied. One at a time. */
+/** Writes the state machine's state to disk in chunks, one snapshot at a time. */
 export class Snapshotter {
+  /** A number that grows with each part that is read, and each chunk that is stored. */
+  progress = 0;
   private running: Promise<SnapshotResult> | null = null;
   /** The promise of the work that was last passed to `exclusive`; null once that work has ended. */
   private last: Promise<unknown> | null = null;
@@ -122,13 +124,14 @@ export class Snapshotter {
 
   /**
    * Wraps the snapshot stream so that reading it pauses regularly for other work, and fails when the snapshot is
-   * abandoned.
+   * abandoned. While commands wait for the stream, it only lets heartbeats through.
    */
-  private paced(stream: AsyncIterable<Uint8Array>, index: number): AsyncIterable<Uint8Array> {
+  private paced({ stream, index, released }: Capture): AsyncIterable<Uint8Array> {
     const chunks = stream[Symbol.asyncIterator]();
     const { store, replica } = this.parts;
     let bytes = 0;
-    const pause = store.slicer?.begin(() => replica.log.sizes.bytesAfter(index) > maxLogGrowth * bytes);
+    const isLate = (): boolean => replica.log.sizes.bytesAfter(index) > maxLogGrowth * bytes;
+    const pause = released === undefined ? store.slicer?.begin(isLate) : store.slicer?.beginWithoutRests();
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
       const resting = pause?.();
       if (resting !== undefined) await resting;
@@ -139,6 +142,7 @@ export class Snapshotter {
           else chunks.next().then(resolve, reject);
         });
         bytes += part.value?.length ?? 0;
+        this.progress++;
         return part;
       } finally {
         // The closure would keep the stream alive, and with it the state that the snapshot has captured.
@@ -211,10 +215,8 @@ export class Snapshotter {
   }
 
   /** Stores the bytes of a capture, without making them the latest snapshot. */
-  async writeChunks(
-    key: SnapshotKey,
-    { stream, close, index, stateBytes }: Capture,
-  ): Promise<{ size: number; checksum: number }> {
+  async writeChunks(key: SnapshotKey, capture: Capture): Promise<{ size: number; checksum: number }> {
+    const { close, stateBytes } = capture;
     const { store, options, replica } = this.parts;
     const room = stateBytes === undefined ? this.parts.room : undefined;
     const checkRoom = room?.watch();
@@ -223,7 +225,7 @@ export class Snapshotter {
     try {
       // Remove the leftovers of a failed attempt.
       await store.remove(key, 0);
-      for await (const chunk of chunksOf(this.paced(stream, index), options.snapshotChunkBytes)) {
+      for await (const chunk of chunksOf(this.paced(capture), options.snapshotChunkBytes)) {
         if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
         // A newer snapshot has arrived from the leader, so the caller will discard this one. End it now, because its
         // capture keeps the old state in memory while the new one is restored.
@@ -235,6 +237,7 @@ export class Snapshotter {
         await store.putChunk(key, size, chunk);
         checksum = crc32(chunk, checksum);
         size += chunk.length;
+        this.progress++;
       }
     } catch (error) {
       close().catch(() => {});

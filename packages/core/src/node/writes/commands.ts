@@ -4,8 +4,8 @@ import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { nameAndCodeOf } from '../../sessions/rejection.js';
 import { isMethod } from '../../util/optional-methods.js';
-import { isPromiseLike } from '../../util/promise-like.js';
-import { commandTypeOf, lacksCommand, type NodeCode, wholeMachine } from '../config/machine-code.js';
+import { neededVersionOf, validateWith } from '../apply/machine-values.js';
+import { commandTypeOf, type NodeCode, wholeMachine } from '../config/machine-code.js';
 import type { NodeContext } from '../context/context.js';
 import { isBytes, sharesMemory } from '../encoding/codecs.js';
 import { isLogForm, isPlain, type ReceivedCommand, toLogForm } from '../encoding/log-form.js';
@@ -67,18 +67,13 @@ export function checkCommand<C>(
     // In the common case, skip the round trip through the codec. `apply` checks the version again.
     if (!isMethod(stateMachine.validate) && !listsTypes && !sharesMemory(codec) && isPlain(original)) {
       prefix = inVersionOf;
-      return Number(stateMachine.versionOf!(original) ?? 1);
+      return neededVersionOf(stateMachine, original);
     }
     // A copy, because `decode` may keep or modify its input.
     const command = codec.decode(Buffer.from(data));
-    const result = isMethod(stateMachine.validate) ? stateMachine.validate(command) : undefined;
-    if (result === false) throw new Error('validate() returned false');
-    if (isPromiseLike(result)) {
-      result.then(undefined, () => {});
-      throw new Error('validate() must be synchronous');
-    }
+    validateWith(stateMachine, command);
     prefix = inVersionOf;
-    const version = isMethod(stateMachine.versionOf) ? Number(stateMachine.versionOf(command) ?? 1) : 1;
+    const version = neededVersionOf(stateMachine, command);
     prefix = '';
     return listsTypes ? known({ part: wholeMachine, version, type: commandTypeOf(command) }, code) : version;
   } catch (cause) {
@@ -90,8 +85,10 @@ export function checkCommand<C>(
 
 function known(needs: CommandNeeds, { own }: Pick<NodeCode, 'own'>): CommandNeeds {
   const { part, type } = needs;
-  if (type === undefined || !lacksCommand(own, part, type)) return needs;
-  throw new Error(`its type is '${type}', and must be one of: ${own.commandTypes![part]!.join(', ')}`);
+  const types = own.commandTypes?.[part];
+  if (types === undefined || (type !== undefined && types.includes(type))) return needs;
+  const what = type === undefined ? 'it has no type, which' : `its type is '${type}', and`;
+  throw new Error(`${what} must be one of: ${types.join(', ')}`);
 }
 
 /** The size of a proposed command, without its session header. */

@@ -58,6 +58,7 @@ describe('the state machine', () => {
     const leader = await cluster.leader();
     const { term } = leader;
     await leader.apply({ add: 1 });
+    cluster.machine(leader.nodeId).concurrentSnapshot = true;
     cluster.machine(leader.nodeId).snapshot = async function* () {
       for (let i = 0; i < 10; i++) {
         await after(200);

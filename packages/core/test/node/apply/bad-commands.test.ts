@@ -8,7 +8,7 @@ const counter = (overrides) => Object.assign(new Counter(), overrides);
 
 describe('validate', () => {
   it.each([
-    [({ at }) => at.getTime(), 'getTime is not a function'],
+    [({ at }) => at.toJSON(), 'toJSON is not a function'],
     [() => false, 'returned false'],
     [() => Promise.reject(new Error('late')), 'must be synchronous'],
   ])('gets the decoded command, and keeps an invalid one out of the log: %#', async (validate, message) => {
@@ -21,7 +21,7 @@ describe('validate', () => {
         indeterminate: false,
         message: expect.stringContaining(message),
       };
-      await expect(node.apply({ add: 1, at: new Date(0) }, options)).rejects.toMatchObject(expected);
+      await expect(node.apply({ add: 1, at: new URL('http://a') }, options)).rejects.toMatchObject(expected);
     }
     expect(await node.barrier()).toBe(index + 1);
   });

@@ -88,7 +88,7 @@ describe('the error that stops a node names', () => {
   it('resultAt', async () => {
     await using cluster = await TestCluster.start(['a']);
     const { index } = await cluster.node('a').session().apply({ add: 1 });
-    await cluster.node('a').stop();
+    await cluster.node('a').stop({ graceful: false });
     const start = cluster.start('a', counterWith({ lastApplied: () => index, resultAt: fail }));
     expectNamed(await start.catch((error) => error), 'resultAt', new RegExp(`for entry ${index}:`));
   });

@@ -14,9 +14,9 @@ class SlowCounter extends Counter {
 const totalAtStart = (node, machine) => new Promise((resolve) => node.onLeadership(async () => resolve(machine.total)));
 
 it.each([Counter, SlowCounter])('after a restart, a leader task sees all earlier writes (%o)', async (Machine) => {
-  await using cluster = await TestCluster.start(['a']);
+  await using cluster = await TestCluster.start(['a'], { checkReplay: false });
   await cluster.node('a').applyMany(Array(200).fill({ add: 1 }));
-  await cluster.node('a').stop();
+  await cluster.node('a').stop({ graceful: false });
   const stateMachine = new Machine();
   const node = cluster.make('a', { stateMachine });
   const total = totalAtStart(node, stateMachine);
@@ -50,9 +50,9 @@ it('without a backlog, a leader task starts without waiting for a tick', async (
 });
 
 it('a long wait of the leader tasks is logged once', async () => {
-  await using cluster = await TestCluster.start(['a']);
+  await using cluster = await TestCluster.start(['a'], { checkReplay: false });
   await cluster.node('a').applyMany(Array(2_000).fill({ add: 1 }));
-  await cluster.node('a').stop();
+  await cluster.node('a').stop({ graceful: false });
   const lines = [];
   const stateMachine = new SlowCounter();
   const node = await cluster.start('a', { stateMachine, logger: recordingLogger(lines) });

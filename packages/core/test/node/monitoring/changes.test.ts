@@ -65,7 +65,7 @@ it('changes() reports when a snapshot has replaced the history: compacted, recei
   await until(() => joining.seen.length === 2);
   const compacted = follow(node, { from: 1 });
   await after(100);
-  await node.stop();
+  await node.stop({ graceful: false });
   const restarted = follow(await cluster.start('a', { trailingLogs: 100 }), { from: 1 });
   await after(2_000);
   for (const { seen } of [joining, compacted, restarted]) {

@@ -91,7 +91,8 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
   async function corruptAlone(cluster: TestCluster, id: string): Promise<Uint8Array> {
     cluster.network.isolate(id);
     await cluster.node(id).stop({ graceful: false });
-    await cluster.start(id);
+    // The check of the replay would apply the entries at the start.
+    await cluster.start(id, { checkReplay: false });
     const damaged = await damage(cluster.storages.get(id)!, 'l');
     await after(70_000);
     expect(cluster.node(id).state).toBe('running');

@@ -46,8 +46,8 @@ async function unsyncedOf(syncWrites: boolean): Promise<string[]> {
   return [...unsynced].sort();
 }
 
-it('a power cut loses no vote or acknowledged entry, only the chunks of a snapshot that is being written', async () => {
-  expect(await unsyncedOf(true)).toEqual(['b', 'd']);
+it('a power cut loses no vote or acknowledged entry, only replay records and the chunks of an unfinished snapshot', async () => {
+  expect(await unsyncedOf(true)).toEqual(['b', 'd', 'w']);
 });
 
 it('without syncWrites a power cut can lose the log, but not node identities or the bootstrap', async () => {

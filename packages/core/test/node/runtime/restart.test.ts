@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
+import { Counter } from '../support/counter.js';
 
 const tiny = { snapshotThreshold: 20, snapshotMinBytes: 0, trailingLogs: 5, trailingBytes: 1, snapshotChunkBytes: 16 };
 
@@ -16,8 +17,9 @@ describe('a restart', () => {
     }
   });
 
-  it('keeps the entries that a snapshot has left in the log', async () => {
-    await using cluster = await TestCluster.start(['a']);
+  it('keeps the entries that a snapshot has left in the log, if no deploy can change what they do', async () => {
+    const raftHooks = { digestCoversResults: () => true };
+    await using cluster = await TestCluster.start(['a'], { stateMachine: Object.assign(new Counter(), { raftHooks }) });
     for (let i = 0; i < 10; i++) await cluster.node('a').apply({ add: 1 });
     await cluster.node('a').snapshot();
     const { firstLogIndex, logEntries } = cluster.node('a').stats();

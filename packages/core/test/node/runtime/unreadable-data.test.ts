@@ -233,7 +233,7 @@ describe('a power cut with syncWrites off', () => {
     expect((await (await cluster.start(old.nodeId)).read('total')).value).toBe(3);
   });
 
-  it('that loses a committed entry stops the member that has applied it, and a restart repairs that', async () => {
+  it('that loses a committed entry stops the member that has applied it, until it forgets that', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { syncWrites: false });
     const [a, b, c] = cluster.nodes.values();
     await a.transferLeadership('a');
@@ -252,7 +252,8 @@ describe('a power cut with syncWrites off', () => {
     await until(() => a.state === 'failed');
     expect(a.failure.code).toBe('RAFT_LOG_INCONSISTENT');
     await a.stop();
-    expect((await (await cluster.start('a')).read('total')).value).toBe(2);
+    await expect((await cluster.start('a')).closed).rejects.toMatchObject({ code: 'RAFT_LOG_INCONSISTENT' });
+    expect((await (await cluster.start('a', { checkReplay: false })).read('total')).value).toBe(2);
   });
 
   it('does not lose a vote', async () => {

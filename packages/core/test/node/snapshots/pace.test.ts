@@ -13,7 +13,7 @@ const partBytes = 16 * 1024;
  * A lone node whose clock, after the start, moves only by work and by pauses. Each chunk of a snapshot takes a
  * millisecond to make.
  */
-async function start() {
+async function start({ concurrentSnapshot = true } = {}) {
   const state = {
     now: undefined,
     rests: [],
@@ -23,6 +23,7 @@ async function start() {
     onRest: () => node.apply('x'),
   };
   const stateMachine = {
+    concurrentSnapshot,
     apply() {},
     async *snapshot() {
       for (let i = 0; i < parts; i++) {
@@ -70,6 +71,13 @@ it('a snapshot of a busy node runs for a quarter of the time, and writes complet
 it('a snapshot of an idle node does not pause, but yields after each slice', async () => {
   await using test = await start();
   test.state.now += 200;
+  await test.node.snapshot();
+  expect(test.state.rests).toEqual([]);
+  expect(new Set(test.state.turnsOfParts).size).toBeGreaterThanOrEqual(parts / 2);
+});
+
+it('a snapshot that commands wait for does not pause, but yields after each slice', async () => {
+  await using test = await start({ concurrentSnapshot: false });
   await test.node.snapshot();
   expect(test.state.rests).toEqual([]);
   expect(new Set(test.state.turnsOfParts).size).toBeGreaterThanOrEqual(parts / 2);

@@ -13,6 +13,7 @@ export function machineParts(stateMachine, codec) {
     applicationVersion: 1,
     code: new NodeCode(stateMachine, {}),
     logger: silentLogger,
+    clock,
   });
   return { stateMachine, codec, runner, machineCalls: new MachineCalls({ clock, logger: silentLogger }) };
 }

@@ -1,0 +1,130 @@
+import { runInNewContext } from 'node:vm';
+import { describe, expect, it } from 'vitest';
+import { jsonCodec } from '../../../src/index.js';
+import { TestCluster } from '../support/cluster.js';
+import { Counter } from '../support/counter.js';
+
+/** A node whose state machine keeps its commands, and returns what `resultOf` gives. */
+async function start({ resultOf = () => null, commandTypes, ...options } = {}) {
+  const commands = [];
+  const apply = ({ command }) => {
+    commands.push(command);
+    return resultOf(command);
+  };
+  const stateMachine = Object.assign(new Counter(), { apply, commandTypes });
+  const cluster = await TestCluster.start(['a'], { stateMachine, ...options });
+  return Object.assign(cluster, { one: cluster.node('a'), commands });
+}
+
+class Day extends Date {
+  toJSON() {
+    return 'day';
+  }
+}
+
+describe('a command', () => {
+  it.each([
+    [
+      { data: Buffer.from('42') },
+      "command.data is a Buffer, which JSON cannot represent: convert it with toString('base64')",
+    ],
+    [
+      { list: [{ at: new Date(42) }] },
+      'command.list[0].at is a Date, which JSON cannot represent: convert it with toISOString()',
+    ],
+    [new Date(Number.NaN), 'command is a Date'],
+    [{ at: runInNewContext('new Date(42)') }, 'command.at is a Date'],
+  ])('that JSON would change is rejected before the log: %#', async (command, message) => {
+    await using cluster = await start();
+    const { one, commands } = cluster;
+    const invalid = { code: 'RAFT_INVALID_COMMAND', indeterminate: false, message: expect.stringContaining(message) };
+    await expect(one.apply(command)).rejects.toMatchObject(invalid);
+    await expect(one.session().apply(command)).rejects.toMatchObject(invalid);
+    expect(await one.applyMany([command, 1])).toMatchObject([{ reason: invalid }, { status: 'fulfilled' }]);
+    expect(commands).toEqual([1]);
+  });
+
+  it('arrives in the form that its own toJSON gives', async () => {
+    await using cluster = await start();
+    await cluster.one.apply([new Day(), new URL('http://a/'), { toJSON: () => 1 }]);
+    expect(cluster.commands).toEqual([['day', 'http://a/', 1]]);
+  });
+
+  it('may have a Date if the codec converts it back', async () => {
+    const codec = { ...jsonCodec(), decode: (bytes) => new Date(jsonCodec().decode(bytes)) };
+    await using cluster = await start({ codec });
+    await cluster.one.apply(new Date(42));
+    expect(cluster.commands).toEqual([new Date(42)]);
+  });
+
+  it.each([[null], [{}], ['add'], [['add']], [{ type: 1 }]])(
+    'is rejected if commandTypes lacks its type: %j',
+    async (command) => {
+      await using cluster = await start({ commandTypes: ['add'] });
+      const invalid = {
+        code: 'RAFT_INVALID_COMMAND',
+        message: expect.stringContaining('no type, which must be one of: add'),
+      };
+      await expect(cluster.one.apply(command)).rejects.toMatchObject(invalid);
+      await expect(cluster.one.session().apply(command)).rejects.toMatchObject(invalid);
+      await cluster.one.apply({ type: 'add' });
+      expect(cluster.commands).toEqual([{ type: 'add' }]);
+    },
+  );
+});
+
+describe('a result through a session', () => {
+  const cycle = {};
+  cycle.self = cycle;
+
+  it.each([
+    ['result is a Set', new Set(['12A'])],
+    ['result.seats[0] is a Map', { seats: [new Map()] }],
+    ['result.mean is NaN', { mean: Number.NaN }],
+    ['result[0] is undefined', [undefined]],
+    ['result.at is a Date', { at: new Date(0) }],
+    ['result is a Buffer', Buffer.from('a')],
+    ['result.count is a BigInt', { count: 1n }],
+    ['result.self is a circular reference', cycle],
+  ])('is an error which says that the command was applied if %s', async (what, result) => {
+    await using cluster = await start({ resultOf: () => result });
+    const error = await cluster.one
+      .session()
+      .apply(1)
+      .catch((thrown) => thrown);
+    expect(error).toMatchObject({ indeterminate: true, retryable: false, details: { path: what.split(' ')[0] } });
+    expect(error.message).toMatch(/^the command was applied as entry \d+, but .*resultCodec/);
+    expect(error.message).toContain(what);
+    expect(cluster.commands).toEqual([1]);
+    expect((await cluster.one.apply(2)).value).toBe(result);
+  });
+
+  it('is cached as the same bytes as ever, which members of other releases share', async () => {
+    await using cluster = await start({ resultOf: () => ({ seats: new Set([1]) }), resultCodec: jsonCodec() });
+    const apply = () => cluster.one.apply(1, { session: { id: 'own', sequence: 1 } });
+    await expect(apply()).rejects.toThrow('result.seats is a Set');
+    expect((await apply()).value).toEqual({ seats: {} });
+    expect(cluster.commands).toEqual([1]);
+  });
+
+  it('may be undefined, lack properties, or have its own toJSON', async () => {
+    const results = [
+      undefined,
+      { a: undefined },
+      new Day(),
+      new (class Seat {
+        row = 1;
+      })(),
+    ];
+    await using cluster = await start({ resultOf: (i) => results[i] });
+    const session = cluster.one.session();
+    const values = await Promise.all(results.map(async (_, i) => (await session.apply(i)).value));
+    expect(values).toEqual([undefined, {}, 'day', { row: 1 }]);
+  });
+
+  it('may be whatever resultCodec keeps', async () => {
+    const resultCodec = { encode: (set) => Uint8Array.from(set), decode: (bytes) => new Set(bytes) };
+    await using cluster = await start({ resultOf: () => new Set([1]), resultCodec });
+    expect((await cluster.one.session().apply(1)).value).toEqual(new Set([1]));
+  });
+});

@@ -1,0 +1,114 @@
+import { describe, expect, it, vi } from 'vitest';
+import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
+import { removeReplayRecords } from '../../../src/disk/replay-records.js';
+import { after, clock } from '../support/clock.js';
+import { TestCluster } from '../support/cluster.js';
+import { Counter } from '../support/counter.js';
+
+class WithFee extends Counter {
+  apply(entry) {
+    return super.apply({ ...entry, command: { add: entry.command.add - 1 } });
+  }
+}
+
+/** A node whose class has no digest, at a total of 1,000. */
+async function running(methods) {
+  const lines = [];
+  const cluster = new TestCluster(['a'], { logger: recordingLogger(lines) });
+  const node = await cluster.start('a', { stateMachine: Object.assign(new Counter(), methods) });
+  for (let i = 0; i < 10; i++) await node.apply({ type: 'add', add: 100 });
+  return Object.assign(cluster, {
+    one: node,
+    totalWith: async (stateMachine) => (await (await cluster.start('a', { stateMachine })).read('total')).value,
+    missedBecause: () => lines.find(({ message }) => message.includes('without a last snapshot'))?.fields.reason,
+  });
+}
+
+describe('a class without a digest', () => {
+  it('keeps its state for changed code after a graceful stop', async () => {
+    await using cluster = await running();
+    await cluster.one.stop();
+    expect(await cluster.totalWith(new WithFee())).toBe(1_000);
+  });
+
+  it('is refused after a crash if changed code gives other results', async () => {
+    await using cluster = await running();
+    await cluster.one.stop({ graceful: false });
+    await expect(cluster.totalWith(new WithFee())).rejects.toThrow('now gives another result');
+    expect(await cluster.totalWith(new Counter())).toBe(1_000);
+  });
+
+  it('keeps records on a busy node too, with one write for each tick', async () => {
+    await using cluster = await running();
+    const batch = vi.spyOn(cluster.storages.get('a'), 'batch');
+    const records = () => batch.mock.calls.filter(([ops]) => ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)).length;
+    for (let ms = 0; ms < 150; ms++) {
+      await cluster.one.applyMany(Array(10).fill({ add: 1 }));
+      await after(1);
+    }
+    expect(records()).toBeLessThan(50);
+    await cluster.one.apply({ add: 777 });
+    await after(20);
+    await cluster.one.stop({ graceful: false });
+    const changed = Object.assign(new Counter(), {
+      apply: (entry) => (entry.command.add === 777 ? 0 : Counter.prototype.apply.call(changed, entry)),
+    });
+    await expect(cluster.totalWith(changed)).rejects.toThrow('now gives another result');
+    expect(await cluster.totalWith(new Counter())).toBe(3_277);
+  });
+
+  it('replays a log without records, as 0.13.0 wrote it, and skips none of its commands', async () => {
+    await using cluster = await running();
+    await cluster.one.stop({ graceful: false });
+    const storage = cluster.storages.get('a');
+    await storage.open();
+    await storage.batch([removeReplayRecords()]);
+    await storage.close();
+    await expect(cluster.totalWith(Object.assign(new Counter(), { commandTypes: ['other'] }))).rejects.toThrow('lacks');
+    await cluster.node('a').stop();
+    expect(await cluster.totalWith(new Counter())).toBe(1_000);
+    await cluster.node('a').stop();
+    expect(await cluster.totalWith(new WithFee())).toBe(1_000);
+  });
+});
+
+describe('the last snapshot of a stop', () => {
+  /** A snapshot that takes this many seconds, and yields a part after each. */
+  const taking = (seconds) => ({
+    async *snapshot() {
+      for (let i = 0; i < seconds; i++) yield after(1_000).then(() => Buffer.from(' '));
+      yield Buffer.from(String(this.total));
+    },
+  });
+
+  it('gets the time that it needs while it makes progress', async () => {
+    await using cluster = await running(taking(50));
+    await cluster.one.stop();
+    expect(await cluster.totalWith(new WithFee())).toBe(1_000);
+  });
+
+  it.each([
+    ['more than 60000 ms', taking(100), {}, 60_000],
+    ['more than the 2000 ms', taking(100), { timeoutMs: 2_000 }, 2_000],
+    ['no progress for 5000 ms', { snapshot: () => new Promise(() => {}) }, {}, 5_000],
+    [
+      'no progress for 5000 ms',
+      {
+        async *snapshot() {
+          yield new Promise(() => {});
+        },
+      },
+      {},
+      5_000,
+    ],
+    ['a bug', { snapshot: () => Promise.reject(new Error('a bug')) }, {}, 0],
+    ['not a function', { snapshot: undefined }, {}, 0],
+  ])('is given up, and the stop succeeds: %s', async (reason, methods, how, limitMs) => {
+    await using cluster = await running(methods);
+    const startedAt = clock.now();
+    await cluster.one.stop(how);
+    expect(clock.now() - startedAt).toBeLessThan(limitMs + 500);
+    expect(cluster.missedBecause()).toContain(reason);
+    expect(await cluster.totalWith(new Counter())).toBe(1_000);
+  });
+});
