@@ -1,5 +1,6 @@
 import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import { commandCases } from './command-cases.js';
+import { malformedCases } from './malformed-cases.js';
 import { persistenceCases } from './persistence.js';
 import { Samples } from './samples.js';
 import { snapshotCases } from './snapshot-cases.js';
@@ -10,8 +11,9 @@ const timeoutMs = 60_000;
 
 /**
  * Defines the conformance tests for a `StateMachine`. The same commands give the same results and state, and a result
- * never changes afterwards. A snapshot holds the complete state at the time of the call, and `restore` replaces the
- * state by it, however it is split into chunks. The digest follows the state. With `reopen`, it also checks
+ * never changes afterwards. A malformed command is rejected. A snapshot holds the complete state, with
+ * `concurrentSnapshot` that at the time of the call, and `restore` replaces the state by it, however it is split into chunks.
+ * The digest follows the state. With `reopen`, it also checks
  * `lastApplied`, `resultAt` and `persistThrough`.
  */
 export function stateMachineConformance<C, R, Q, A>(
@@ -23,6 +25,7 @@ export function stateMachineConformance<C, R, Q, A>(
   describe('state machine', () => {
     const cases = {
       ...commandCases(samples),
+      ...malformedCases(samples),
       ...snapshotCases(samples),
       ...textCases(samples),
       ...persistenceCases(subject, (seed) => samples.commands(seed)),

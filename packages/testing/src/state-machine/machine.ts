@@ -5,7 +5,7 @@ import {
   type SnapshotContext,
   type StateMachine,
 } from '@raft/core';
-import { startStream } from '@raft/core/internal';
+import { hasConcurrentSnapshot, startStream } from '@raft/core/internal';
 import { canonical } from '../linearizability/canonical.js';
 import type { Host } from '../simulator/model.js';
 import type { SimulatedMachine, SimulatedProcess } from '../simulator/run.js';
@@ -43,6 +43,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   readonly inner: StateMachine<C, R, Q, A>;
   readonly digest?: () => string | number;
   readonly version: number;
+  readonly concurrentSnapshot: boolean;
   readonly versionOf?: (tagged: TaggedCommand) => number;
   readonly validate?: (tagged: TaggedCommand) => unknown;
   /** Only the leader runs it, so a trial that changes the state shows as a difference between the nodes. */
@@ -59,6 +60,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     const { inner } = this;
     if (inner.digest !== undefined) this.digest = () => inner.digest!();
     this.version = contextOf(inner).version;
+    this.concurrentSnapshot = hasConcurrentSnapshot(inner);
     if (inner.versionOf !== undefined) this.versionOf = (tagged) => inner.versionOf!(decode(tagged));
     if (inner.validate !== undefined) this.validate = (tagged) => inner.validate!(decode(tagged));
     if (inner.tryVersionChange) this.tryVersionChange = (entry) => inner.tryVersionChange!(entry);

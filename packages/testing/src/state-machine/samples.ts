@@ -1,4 +1,5 @@
 import { type Codec, jsonCodec, type SnapshotContext, type StateMachine } from '@raft/core';
+import { encodeExactly } from '@raft/core/internal';
 import { Rng } from '../simulator/engine/random.js';
 import { answersOf } from './answers.js';
 import { pieces, restore } from './restore.js';
@@ -22,7 +23,7 @@ export class Samples<C, R, Q, A> {
   commands(seed: number): C[] {
     const { codec, subject } = this;
     const { next } = new Rng(seed, 'commands');
-    return Array.from({ length: commandsPerCase }, () => codec.decode(codec.encode(subject.command(next))));
+    return Array.from({ length: commandsPerCase }, () => codec.decode(encodeExactly(subject.command(next), codec)));
   }
 
   /** A new instance that has applied the first `count` commands of the seed. */

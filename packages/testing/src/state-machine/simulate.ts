@@ -1,5 +1,6 @@
 import * as engine from '@raft/core';
 import { jsonCodec } from '@raft/core';
+import { encodeExactly } from '@raft/core/internal';
 import type { Application } from '../simulator/model.js';
 import { runSeed } from '../simulator/run-seed.js';
 import { CheckedMachine, type TaggedCommand } from './machine.js';
@@ -66,7 +67,7 @@ export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>)
   const older = previous === undefined ? subject : { ...subject, create: previous };
   const deploys = previous === undefined ? { without: [...without, 'deploys'] } : { without, with: ['deploys'] };
   const plan = { safetyMs: durationMs, ...deploys, tuning: { snapshotThreshold: 25, trailingLogs: 10 } };
-  const encode = (command: C): string => Buffer.from(codec.encode(command)).toString('base64');
+  const encode = (command: C): string => Buffer.from(encodeExactly(command, codec)).toString('base64');
   const decode = ({ data }: TaggedCommand): C => codec.decode(Buffer.from(data, 'base64'));
   const application = (): Application => {
     let clients: SubjectWorkload<C, R, Q, A>;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError, type StateMachine } from '@raft/core';
-import { startStream } from '@raft/core/internal';
+import { hasConcurrentSnapshot, startStream } from '@raft/core/internal';
 import { EarlyRestore, lateWorkMs } from './restore.js';
 import { type Cases, commandsPerCase, type Samples } from './samples.js';
 import { maxDelayMs, startSlowly, unlessDisturbed } from './slow-start.js';
@@ -47,13 +47,15 @@ export function snapshotCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
 
     'captures the state at the call, even if commands are applied while the snapshot is read': async () => {
       const machine = await samples.applied(4);
+      if (!hasConcurrentSnapshot(machine)) return;
       const expected = await samples.answers(machine);
       const stream = startStream(await machine.snapshot(samples.context(machine)));
       await samples.continue(machine, 5);
       const actual = await samples.answers(await samples.restored(await collect(stream)));
       if (actual === expected) return;
       await mustRestore(await samples.snapshot(await samples.applied(4)), expected);
-      const next = 'Capture the state before the first await or yield, and do not change captured records';
+      const next =
+        'Capture the state before the first await or yield, and do not change captured records. A class without lastApplied can also leave out concurrentSnapshot';
       mustEqual(expected, actual, `later commands show in the snapshot. ${next}`);
     },
 
@@ -64,6 +66,7 @@ export function snapshotCases<C, R, Q, A>(samples: Samples<C, R, Q, A>): Cases {
           return samples.answers(await samples.restored(await collect(stream)));
         });
       const machine = await samples.applied(4);
+      if (!hasConcurrentSnapshot(machine)) return;
       const expected = await samples.answers(machine);
       const actual = await captured(machine, async () => void (await samples.continue(machine, 5)));
       if (actual === undefined || actual === expected) return;

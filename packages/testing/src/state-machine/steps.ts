@@ -1,6 +1,6 @@
 import { isUint8Array } from 'node:util/types';
 import { CommandRejected, RaftError, type StateMachine } from '@raft/core';
-import { startStream } from '@raft/core/internal';
+import { digestOf as checkedDigestOf, startStream } from '@raft/core/internal';
 import { canonical, display } from '../linearizability/canonical.js';
 import { difference } from './answers.js';
 import { contextOf } from './subject.js';
@@ -36,9 +36,11 @@ export function outcome<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: 
 
 /** The digest as members compare it. It is empty if the state machine has none, or has turned it off. */
 export function digestOf(machine: Pick<StateMachine, 'digest'>): string {
-  const value: unknown = typeof machine.digest === 'function' ? machine.digest() : undefined;
-  if (value instanceof Promise) throw new Error('digest() returned a promise: make it synchronous');
-  return String(value ?? '');
+  try {
+    return checkedDigestOf(machine) ?? '';
+  } catch (cause) {
+    throw new Error(`digest() failed: ${RaftError.from(cause).message}`, { cause });
+  }
 }
 
 export async function collect(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {

@@ -16,6 +16,31 @@ describe('the kit finds', () => {
     );
   });
 
+  it('nothing wrong with such a snapshot if the class lets commands wait for it', async () => {
+    expect(await failures(() => Object.assign(new LateTally(), { concurrentSnapshot: false }))).toEqual([]);
+  });
+
+  describe('a malformed command', () => {
+    const malformed = 'applies or rejects null, {} and commands with a field missing';
+    const reading = (read, methods) => () => {
+      const tally = Object.assign(new Tally(), methods);
+      const apply = tally.apply.bind(tally);
+      return Object.assign(tally, { apply: (entry) => apply({ ...entry, read: read(entry.command) }) });
+    };
+
+    it.each([
+      ['null', (command) => command.for],
+      ['one with a field missing', (command) => command?.for && command.count.toFixed()],
+    ])('that makes apply throw: %s', async (_, read) => {
+      expect(await failures(reading(read))).toEqual([malformed]);
+    });
+
+    it('that never reaches apply to be harmless', async () => {
+      const validate = (command) => typeof command?.for === 'string';
+      expect(await failures(reading((command) => command.for.length, { validate }))).toEqual([]);
+    });
+  });
+
   it('randomness', async () => {
     expect(await failures(() => new RandomTally())).toContain('gives the same results for the same commands');
   });

@@ -4,9 +4,11 @@ export type Vote = { readonly for: string; readonly count: number };
 
 /** Counts votes by name: the example of docs/internals/testing.md. */
 export class Tally implements StateMachine<Vote, number, string, number> {
+  readonly concurrentSnapshot: boolean = true;
   protected votes = new Map<string, number>();
 
   apply({ command }: AppliedEntry<Vote>): number {
+    if (typeof command?.for !== 'string' || !(command.count >= 0)) throw new CommandRejected('that is no vote');
     if (command.count <= 0) throw new CommandRejected('nobody votes backwards');
     const total = (this.votes.get(command.for) ?? 0) + command.count;
     this.votes.set(command.for, total);

@@ -29,6 +29,8 @@ export class Machine implements SimulatedMachine {
   protected time = 0;
   protected wakeTime: number | undefined;
   readonly version: number;
+  /** False on every third host, whose commands then wait for its snapshots. */
+  readonly concurrentSnapshot: boolean;
   /** Version 1 knows of no versions. */
   readonly versionOf?: (command: Command) => number;
   /** A multi-step change is in progress; no reader may observe it. */
@@ -39,6 +41,7 @@ export class Machine implements SimulatedMachine {
     private readonly run: SimulatedProcess,
   ) {
     this.version = run.applicationVersion;
+    this.concurrentSnapshot = host.number % 3 !== 2;
     if (this.version > 1) this.versionOf = ({ since = 1 }) => since;
   }
 
