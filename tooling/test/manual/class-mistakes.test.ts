@@ -4,12 +4,15 @@ import { expect, it } from 'vitest';
 import { printedProgram } from '../../verify/install/manual.mjs';
 import { bookings, classIn } from './classes.ts';
 
-const printed = printedProgram('accounts.mts', 'state-machine-class.md', 'ts');
+// As the guide advises, the test makes the parts of the snapshot smaller.
+const printed = printedProgram('accounts.mts', 'state-machine-class.md', 'ts').replaceAll('1_000', '1');
 const reader = /const decoder = [\s\S]*?inside a line'\);\n/;
 const inPlace = [
   ['Object.freeze(account)', 'Object.assign(this.accounts.get(id) ?? {}, account)'],
   ['[...this.accounts.values()]', 'structuredClone([...this.accounts.values()])'],
 ];
+const capture = /const accounts = [\s\S]*?join\(''\)\);\n {4}}/;
+const yieldLine = "yield Buffer.from(JSON.stringify(account) + '\\n');";
 const withReadline = 'createInterface({ input: Readable.from(snapshot) })';
 const putLine = 'this.put(JSON.parse(line).id, JSON.parse(line))';
 
@@ -41,7 +44,7 @@ it.each([
   [
     'a snapshot that reads the live Map',
     /later commands show in the snapshot/,
-    ['[...this.accounts.values()]', 'this.accounts.values()'],
+    [capture, `for (const account of this.accounts.values()) ${yieldLine}`],
   ],
   [
     'a restore that listens for lines',
@@ -78,7 +81,7 @@ it.each([
   ['a constant digest', /digest\(\) stayed 1 although/, ['return this.hashSum', 'return 1']],
   ['a digest without the balance', /digest\(\) stayed/, ['crc32(JSON.stringify(account))', 'crc32(account.id)']],
   ['a digest that keeps old records', /digest\(\) differs after a restore/, [' - hashOf(this.accounts.get(id))', '']],
-  ['an asynchronous digest', /make it synchronous/, ['digest(): number', 'async digest()']],
+  ['an asynchronous digest', /Make it synchronous/, ['digest(): number', 'async digest()']],
   [
     'a query that opens a missing account',
     /query\(\) changes the state/,
@@ -90,6 +93,7 @@ it.each([
     ['return this.accounts.get(id) ?? null', 'return this.acounts.get(id)'],
   ],
   ['a snapshot of strings', /must yield bytes/, ['yield Buffer.from(', 'yield String(']],
+  ['a command that is trusted to be an object', /apply\(\) threw for the command null/, ['command?.id', 'command.id']],
   ['a plain error', /apply\(\) threw.*stop every node/, ["new CommandRejected('the balance", "new Error('the balance"]],
   ['the clock', /no clock/, ['{ id, balance });', '{ id, balance, hour: Math.floor(Date.now() / 3_600_000) });']],
   [
@@ -126,10 +130,7 @@ it.each([
       'at = 0; apply({ command, index }) { this.at = index;',
     ],
     ['return this.accounts.get(id) ?? null', 'return { at: this.at, account: this.accounts.get(id) }'],
-    [
-      '    for (const account of accounts) yield',
-      "yield Buffer.from([this.at, ''].join('\\n')); for (const account of accounts) yield",
-    ],
+    ['    for (let i = 0;', "yield Buffer.from([this.at, ''].join('\\n')); for (let i = 0;"],
     [
       'this.put(account.id, account);',
       "if (typeof account === 'number') this.at = account; else this.put(account.id, account);",
@@ -139,11 +140,16 @@ it.each([
     'a reader of the whole text',
     [reader, `for (const line of (await text(snapshot)).split('\\n').slice(0, -1)) ${putLine};\n`],
   ],
-  ['a format for ASCII alone', ['\\n`);', "\\n`, 'latin1');"]],
+  ['a format for ASCII alone', ["lines.join(''))", "lines.join(''), 'latin1')"]],
+  [
+    'a snapshot that reads the live Map, without concurrentSnapshot',
+    [capture, `for (const account of this.accounts.values()) ${yieldLine}`],
+    ['readonly concurrentSnapshot = true;', ''],
+  ],
   ['a digest that is turned off', ['return this.hashSum', "return ''"]],
   [
     'a restore that stops at an end mark',
-    ['\\n`);', "\\n`); yield Buffer.from('end\\n and a trailer');"],
+    ["join(''));\n    }", "join('')); } yield Buffer.from('end\\n and a trailer');"],
     ['const account: Account', "if (line === 'end') return; const account: Account"],
   ],
 ])('the kit passes the class with %s', async (_, ...edits) => {
