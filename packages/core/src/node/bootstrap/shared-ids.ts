@@ -14,6 +14,8 @@ const lateMs = 2_000;
 const recentMs = 15_000;
 /** A process that has been ignored for no longer may be a member that has just moved. */
 const movingMs = 1_500;
+/** Longer than a restart. */
+const replaceAfterMs = 60_000;
 const logEveryMs = 60_000;
 const maxProcesses = 4;
 
@@ -32,8 +34,10 @@ interface Process {
   heardAt: number;
   /** When it last sent anything but a probe, which only a process does that gets this node's messages. */
   activeAt: number;
-  /** For how long it had last been ignored, if that began before this node started; otherwise null. */
-  ignoredMs: number | null;
+  /** For how long the members have ignored it, by its last probe. */
+  ignoredMs: number;
+  /** When that began. */
+  ignoredSince: number;
   /** Why it counts as a copy; null if it does not. */
   evidence: Copy['evidence'] | null;
   /** The address that it has stated, if that was not the dialled one. */
@@ -76,7 +80,8 @@ export class SharedIds {
         since: now,
         heardAt: now,
         activeAt: isProbe ? Number.NEGATIVE_INFINITY : now,
-        ignoredMs: null,
+        ignoredMs: 0,
+        ignoredSince: now,
         evidence: null,
         elsewhere: null,
       };
@@ -95,9 +100,9 @@ export class SharedIds {
     if (own === undefined) return false;
     if (own.evidence === 'otherCluster') return true;
     // A process that was never admitted keeps its boot id when it restarts. Only a shorter wait shows the restart.
-    const wasIgnored =
-      now - ignoredMs < this.#startedAt - movingMs || ignoredMs >= (own.ignoredMs ?? Number.POSITIVE_INFINITY);
-    own.ignoredMs = wasIgnored ? ignoredMs : null;
+    own.ignoredSince = Math.min(now - ignoredMs, ignoredMs < own.ignoredMs ? now : own.ignoredSince);
+    own.ignoredMs = ignoredMs;
+    const wasIgnored = this.#wasIgnored(own, now);
     // A copy that is older than this node's membership reports no wait for it.
     const waitingSince = waitedMs === undefined ? own.since + lateMs : now - waitedMs;
     const ranBeside = ignoredMs > 0 && processes.some((other) => other !== own && other.activeAt > waitingSince);
@@ -141,6 +146,15 @@ export class SharedIds {
       this.#processes.delete(id);
       this.#loggedAt.delete(id);
     }
+  }
+
+  /**
+   * Whether the members ignored the process before this node started. If that was only for seconds, they may have been
+   * about to follow a move, so the member gets only the time of a restart to return.
+   */
+  #wasIgnored({ ignoredSince }: Process, now: number): boolean {
+    const longestMoveMs = now - this.#startedAt < replaceAfterMs ? movingMs : recentMs;
+    return this.#startedAt - ignoredSince > longestMoveMs;
   }
 
   #lastActive(id: string): Process | undefined {

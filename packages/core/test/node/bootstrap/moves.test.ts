@@ -216,6 +216,15 @@ it('a member that has missed the addition of its leader catches up', async () =>
   expect(d.node.isLeader).toBe(true);
 });
 
+it('a member without peers moves, and the others restart just before they would have found it', async () => {
+  await using sites = await Sites.form();
+  const moved = await sites.restart('b', { peers: [] }, 'new');
+  await after(1_900);
+  await Promise.all([sites.restart('a'), sites.restart('c')]);
+  expect(await sites.untilAllWrite([moved], 70_000)).toBeGreaterThan(60_000);
+  await sites.expectUnharmed();
+});
+
 it('a member moves, and the others restart at once with their old peers', async () => {
   await using sites = await Sites.form();
   await sites.restart('b', { peers: peersWith('b') }, 'new');

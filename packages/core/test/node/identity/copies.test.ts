@@ -68,7 +68,7 @@ describe("a clone in the original's registry", () => {
   it('does not take over while the others restart before its original', async () => {
     const { sites } = await cloned('a');
     await using _ = sites;
-    await after(10_000);
+    await after(20_000);
     await sites.stop(...Object.values(sites.members));
     await Promise.all([sites.restart('b'), sites.restart('c')]);
     await after(90_000);
