@@ -138,6 +138,16 @@ export interface Transport {
   /** The address that peers dial. Available after `start`, also if port 0 was requested. */
   address(): { readonly address: string; readonly port: number };
   /**
+   * Resolves with the id of the node that listens at an address, which may be this node's own id. It rejects, with a
+   * message for the operator, if no node of this cluster answers there in time. Absent: the option `join` is an error.
+   */
+  identify?(place: { readonly address: string; readonly port: number }): Promise<string>;
+  /**
+   * True if no other process can reach this transport. Otherwise a node that starts a cluster alone first waits for the
+   * dials of members that may still run.
+   */
+  readonly isInProcess?: boolean;
+  /**
    * The limits that the peer stated in its latest handshake, in either direction. They are kept while the peer is
    * disconnected; undefined if there was no handshake since this transport started. Absent: peers state no limits.
    */

@@ -67,6 +67,16 @@ export class MemoryNetwork {
     return null;
   }
 
+  /** @internal */
+  identify({ context }: Port, { address, port }: Pick<Port, 'address' | 'port'>): string {
+    const { identity } = this.ports.get(`${address}:${port}`)?.context ?? {};
+    if (identity === undefined || this.isCut(context.identity.nodeId, identity.nodeId)) {
+      throw new RaftError('RAFT_CONNECTION_FAILED', 'no node answers at that address');
+    }
+    if (identity.clusterId === context.identity.clusterId) return identity.nodeId;
+    throw new RaftError('RAFT_CLUSTER_MISMATCH', `it belongs to another cluster, ${identity.clusterId}`);
+  }
+
   private flush(target: Port): void {
     const { inbox } = target;
     target.inbox = [];
@@ -94,6 +104,7 @@ export function memoryTransport({ network, host = 'memory', port = 0 }: MemoryTr
   const peers = new Map<string, PeerAddress>();
   let opened: Port | null = null;
   return {
+    isInProcess: true,
     async start(context) {
       opened = network.listen(context, host, port);
     },
@@ -111,6 +122,10 @@ export function memoryTransport({ network, host = 'memory', port = 0 }: MemoryTr
           if (opened?.context === context) context.onUnreachable(to, problem);
         });
       }
+    },
+    async identify(place) {
+      if (opened === null) throw new RaftError('RAFT_NOT_STARTED', 'this transport is not running');
+      return network.identify(opened, place);
     },
     addPeer(peer) {
       peers.set(peer.id, peer);

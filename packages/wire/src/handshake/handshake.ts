@@ -26,7 +26,7 @@ export interface Handshake {
   readonly features: readonly string[];
   readonly clusterId: string;
   readonly nodeId: string;
-  /** The expected id of the acceptor. */
+  /** The expected id of the acceptor, or `anyNode`. */
   readonly targetId: string;
   readonly incarnation: string;
   /** Random per transport start. A new value means that the peer restarted. */
@@ -73,3 +73,9 @@ export interface Refusal {
   /** For an operator: which values did not match. */
   readonly message: string;
 }
+
+/**
+ * The target of a dialler that only asks who is at an address. The connection ends after the handshake. It has the form
+ * of a node id, so that 0.13.0 can decode it, and rejects it with a reason.
+ */
+export const anyNode = '--any--';

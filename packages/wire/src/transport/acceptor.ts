@@ -1,6 +1,6 @@
 import type { Message, PeerAddress, Sender } from '@raft/core';
 import type { Lane } from '@raft/core/internal';
-import type { Handshake } from '../handshake/handshake.js';
+import { anyNode, type Handshake } from '../handshake/handshake.js';
 import { checkHandshake, type HandshakeResult } from '../handshake/rules.js';
 import type { Connection, ConnectionEvents } from './carrier.js';
 import type { Environment } from './environment.js';
@@ -13,6 +13,8 @@ export interface AcceptorEvents {
   onPeer(session: string, address: PeerAddress): void;
   /** The peer replaced a connection that is still open here, because it found it dead or is renewing it. */
   onReplaced(peerId: string): void;
+  /** Whether this node is connected to another process with the dialler's id. */
+  hasNamesake(hello: Handshake): boolean;
   /** The last connection from the peer was closed. */
   onGone(peerId: string): void;
 }
@@ -79,6 +81,11 @@ export class Acceptor {
     if (!connection.vouchesFor(hello.nodeId)) {
       const message = `its certificate is not valid for node ${hello.nodeId}`;
       return { accepted: false, refusal: { reason: 'authentication', message } };
+    }
+    // Otherwise it would go on to dial this node, and each time displace the connections of that member.
+    if (hello.targetId === anyNode && this.events.hasNamesake(hello)) {
+      const message = `a running node has the id '${hello.nodeId}' already: give this one another id`;
+      return { accepted: false, refusal: { reason: 'identity', message } };
     }
     const others = this.accepted.size - (this.current(hello) === undefined ? 0 : 1);
     if (others >= settings.maxConnections) {

@@ -23,6 +23,7 @@ export interface Agreement {
   readonly deflate: boolean;
   /** The largest message that both accept. */
   readonly maxMessageBytes: number;
+  readonly nodeId: string;
   /** The peer's session. */
   readonly session: string;
 }
@@ -65,6 +66,7 @@ export function agreementFrom(reply: HandshakeReply, environment: Environment): 
   return {
     deflate: reply.features.includes(deflateFeature),
     maxMessageBytes: theirs === 0 ? own : Math.min(own, theirs),
+    nodeId: reply.nodeId,
     session: reply.session,
   };
 }

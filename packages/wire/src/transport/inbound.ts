@@ -2,7 +2,7 @@ import { type Message, RaftError, type Sender, type Timer } from '@raft/core';
 import { decompressMessage } from '../compression.js';
 import { decodeMessage } from '../envelope.js';
 import { decodeHandshake, encodeHandshakeReply } from '../handshake/codec.js';
-import type { Handshake } from '../handshake/handshake.js';
+import { anyNode, type Handshake } from '../handshake/handshake.js';
 import { isNonce, isProof, proofOf } from '../handshake/proof.js';
 import type { HandshakeResult } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
@@ -145,6 +145,10 @@ export class Inbound implements ConnectionEvents {
   }
 
   private accept(hello: Handshake): void {
+    if (hello.targetId === anyNode) {
+      this.close('it only asked who is here');
+      return;
+    }
     this.deadline.cancel();
     this.sender = Object.freeze({ id: hello.nodeId, incarnation: hello.incarnation });
     this.connection.maxPayloadBytes = this.environment.settings.maxMessageBytes;

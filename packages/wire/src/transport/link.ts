@@ -78,6 +78,10 @@ export class Link {
     this.outbox = new Outbox(environment, (bytes) => this.onOversize(bytes));
   }
 
+  get session(): string | undefined {
+    return this.state.name === 'up' ? this.state.connection.session : undefined;
+  }
+
   get isUp(): boolean {
     return this.state.name === 'up';
   }

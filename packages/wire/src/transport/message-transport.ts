@@ -16,6 +16,7 @@ import { type Carrier, FrameKind } from './carrier.js';
 import { reportCertificateProblems, requireUsages } from './certificate-check.js';
 import { Compressor } from './compressor.js';
 import type { Environment } from './environment.js';
+import { identify } from './identify.js';
 import { keysOf } from './keys.js';
 import { LogThrottle } from './log-throttle.js';
 import type { TransportSettings } from './options.js';
@@ -51,6 +52,8 @@ export class MessageTransport implements AdjustableTransport {
   private readonly circuits: Circuits;
   /** Peers whose circuit is open. Logged once, however often a probe fails. */
   private readonly openCircuits = new Set<string>();
+  /** Ends each pending call of `identify`. */
+  private readonly identifying = new Set<() => void>();
   private running: Running | undefined;
   private starting: Promise<unknown> | undefined;
   private stopping: Promise<void> | undefined;
@@ -137,6 +140,11 @@ export class MessageTransport implements AdjustableTransport {
     return { address: advertiseAddress ?? loopbackFor(host), port: advertisePort ?? this.boundPort };
   }
 
+  async identify(place: { readonly address: string; readonly port: number }): Promise<string> {
+    if (this.running === undefined) throw new RaftError('RAFT_NOT_STARTED', 'this transport is not running');
+    return identify(place, this.running.environment, this.identifying);
+  }
+
   peerLimits(peerId: string): PeerLimits | undefined {
     return this.limits.get(peerId);
   }
@@ -213,6 +221,7 @@ export class MessageTransport implements AdjustableTransport {
       return;
     }
     for (const id of [...this.peers.keys()]) this.drop(id);
+    for (const abort of this.identifying) abort();
     running.environment.names.close();
     running.rotation.stop();
     running.acceptor.close();
@@ -259,6 +268,7 @@ export class MessageTransport implements AdjustableTransport {
         peer?.expect(session);
       },
       onReplaced: (peerId) => this.peers.get(peerId)?.probe(),
+      hasNamesake: ({ nodeId, session }) => (this.peers.get(nodeId)?.connectedSession ?? session) !== session,
       onGone: (peerId) => {
         if (this.configured.has(peerId)) this.peers.get(peerId)?.checkIfDown();
         else if (this.drop(peerId)) context.onUnreachable(peerId, 'it disconnected and has no configured address');

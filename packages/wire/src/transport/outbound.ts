@@ -1,6 +1,6 @@
 import { type PeerAddress, RaftError, type RaftErrorCode, type RaftErrorOptions, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
-import type { Handshake, HandshakeReply } from '../handshake/handshake.js';
+import { anyNode, type Handshake, type HandshakeReply } from '../handshake/handshake.js';
 import { proofOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
@@ -296,7 +296,7 @@ export class Outbound implements DialEvents {
 
   private fail(code: RaftErrorCode, what: string, options?: RaftErrorOptions): void {
     const { id, address, port } = this.peer;
-    this.down(new RaftError(code, `${id} at ${hostAndPort(address, port)}: ${what}`, options));
+    this.down(new RaftError(code, id === anyNode ? what : `${id} at ${hostAndPort(address, port)}: ${what}`, options));
   }
 
   private down(reason: RaftError): void {

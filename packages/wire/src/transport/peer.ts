@@ -55,6 +55,11 @@ export class Peer {
     };
   }
 
+  /** The session of the process that this node has a connection to; undefined if it has none. */
+  get connectedSession(): string | undefined {
+    return [...this.links.values()].find(({ link }) => link.isUp)?.link.session;
+  }
+
   /** Throws `RAFT_INTERNAL` when the message cannot be encoded. */
   send(message: Message): void {
     const lane = laneOf(message);

@@ -8,6 +8,7 @@ import nodeTls, {
   TLSSocket,
 } from 'node:tls';
 import { RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
+import { anyNode } from '../handshake/handshake.js';
 import { mismatch } from '../released-wording.js';
 import { idIn, isNamed } from './peer-names.js';
 
@@ -69,12 +70,13 @@ export function serverOptions(tls: TlsOptions, handshakeTimeout: number): Server
   };
 }
 
-/** Client options for dialling `peerId`. The server's certificate must name that id. */
+/** Client options for dialling `peerId`. The server's certificate must name that id, unless any node will do. */
 export function clientOptions(tls: TlsOptions, peerId: string): ConnectionOptions {
   return {
     ...secureContextOptions(tls),
     rejectUnauthorized: !tls.skipVerify,
-    checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId, tls.peerNames),
+    checkServerIdentity: (_host, certificate) =>
+      peerId === anyNode ? undefined : wrongName(certificate, peerId, tls.peerNames),
   };
 }
 

@@ -15,6 +15,8 @@ export function nodeTransport(underlying: Transport, send: Transport['send']): T
     removePeer: (id) => underlying.removePeer(id),
     address: () => underlying.address(),
     flush: isMethod(flush) ? (done) => underlying.flush!(done) : undefined,
+    identify: isMethod(underlying.identify) ? (place) => underlying.identify!(place) : undefined,
+    isInProcess: underlying.isInProcess,
     peerLimits: isMethod(peerLimits) ? (id) => underlying.peerLimits!(id) : undefined,
     stats: isMethod(stats) ? () => underlying.stats!() : undefined,
     certificate: isMethod(certificate) ? () => underlying.certificate!() : undefined,

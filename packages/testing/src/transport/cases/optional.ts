@@ -6,6 +6,22 @@ import type { Case } from './case.js';
 /** What a node relies on if the transport has it. */
 export const optionalCases: readonly Case[] = [
   {
+    name: 'names the node at an address, and rejects for another cluster or a closed port, if it has identify',
+    async run(cluster) {
+      const [a, b] = await cluster.pair();
+      if (a.transport.identify === undefined) return;
+      await a.sendUntilReceived(b, heartbeat(1));
+      const place = b.transport.address();
+      assert.equal(await a.transport.identify(place), 'b');
+      assert.equal(await a.transport.identify(a.transport.address()), 'a', 'members may share one list of addresses');
+      await a.sendUntilReceived(b, heartbeat(2));
+      const stranger = await cluster.start('c', { clusterId: 'another' });
+      await assert.rejects(a.transport.identify(stranger.transport.address()), 'a node would join another cluster');
+      await b.stop();
+      await assert.rejects(a.transport.identify(place), 'a node would wait for ever');
+    },
+  },
+  {
     name: 'calls back once for each flush, whether it is idle, sending, or has lost its peer',
     async run(cluster) {
       const [a, b] = await cluster.pair();

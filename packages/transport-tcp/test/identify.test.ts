@@ -1,0 +1,45 @@
+import { heartbeat } from '@raft/testing/internal';
+import { expect, it } from 'vitest';
+import { startListener, startNode } from './support/bench.js';
+
+const clusterSecret = 'a secret of enough length';
+
+it.each([{}, { clusterSecret }])('identify with %j names the node, and neither end logs a warning', async (options) => {
+  const [a, b] = await Promise.all([...'ab'].map((nodeId) => startNode(options, { nodeId })));
+  expect(await a.node.transport.identify(b.node.transport.address())).toBe('b');
+  expect([...a.logger.lines, ...b.logger.lines].filter(({ level }) => level === 'warn')).toEqual([]);
+  expect([...a.node.reachability, ...b.node.reachability]).toEqual([]);
+});
+
+it.each([{}, { clusterSecret: 'another secret, as long' }])(
+  'identify with %j is rejected by a node with a secret',
+  async (options) => {
+    const [a, b] = await Promise.all([
+      startNode(options, { nodeId: 'a' }),
+      startNode({ clusterSecret }, { nodeId: 'b' }),
+    ]);
+    await expect(a.node.transport.identify(b.node.transport.address())).rejects.toMatchObject({
+      code: 'RAFT_UNAUTHENTICATED',
+    });
+  },
+);
+
+it('identify is rejected under the id of a connected peer, until that peer has stopped', async () => {
+  const [a, b, twin] = (await Promise.all([...'abb'].map((nodeId) => startNode({}, { nodeId })))).map(
+    ({ node }) => node,
+  );
+  a.knows(b);
+  await a.sendUntilReceived(b, heartbeat(1));
+  const identify = () => twin.transport.identify(a.transport.address());
+  await expect(identify()).rejects.toThrow("a running node has the id 'b' already");
+  await b.stop();
+  await a.losesContact('b');
+  expect(await identify()).toBe('a');
+});
+
+it('a stop ends a call of identify that gets no answer', async () => {
+  const [{ node }, listener] = await Promise.all([startNode(), startListener()]);
+  const pending = node.transport.identify({ address: '127.0.0.1', port: listener.port }).catch((error) => error);
+  await node.stop();
+  expect(await pending).toMatchObject({ code: 'RAFT_STOPPED' });
+});

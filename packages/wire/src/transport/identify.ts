@@ -1,0 +1,45 @@
+import { RaftError } from '@raft/core';
+import { anyNode } from '../handshake/handshake.js';
+import type { Environment } from './environment.js';
+import { Outbound } from './outbound.js';
+
+/**
+ * Finds out who listens at an address, with a handshake for `anyNode`. The connection is in `open` until it ends, so
+ * that a stop can close it.
+ */
+export function identify(
+  { address, port }: { readonly address: string; readonly port: number },
+  environment: Environment,
+  open: Set<() => void>,
+): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const end = (): void => {
+      open.delete(abort);
+      outbound.close();
+    };
+    const abort = (): void => {
+      end();
+      reject(new RaftError('RAFT_STOPPED', 'this transport was stopped'));
+    };
+    const ignore = (): void => {};
+    const outbound = new Outbound({ id: anyNode, address, port }, { lane: 'control', channel: '' }, environment, {
+      onUp(_, { nodeId }) {
+        end();
+        resolve(nodeId);
+      },
+      onDown(reason) {
+        end();
+        reject(reason.details.reason === 'target' ? predatesJoin() : reason);
+      },
+      onIdle: ignore,
+      onRenew: ignore,
+      onNameFailed: ignore,
+      onMoved: ignore,
+    });
+    open.add(abort);
+  });
+}
+
+function predatesJoin(): RaftError {
+  return new RaftError('RAFT_UNSUPPORTED_VERSION', 'it runs 0.13.0, which does not support join: upgrade it');
+}
