@@ -101,7 +101,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /**
    * Restores a backup into an empty, closed storage, and leaves it closed. Nodes that were restored from one backup and
-   * list each other as peers form one new cluster; or restore one node and add the others. Members of the old cluster
+   * find each other by `peers`, `join` or a registry form one new cluster; or restore one node with `alone`, and add the
+   * others. Members of the old cluster
    * are rejected. Rejects with `RAFT_ALREADY_BOOTSTRAPPED` if the storage holds a member's data, and with
    * `RAFT_STORAGE_CORRUPT` if the backup is incomplete or corrupt; nothing is changed then.
    */

@@ -77,6 +77,8 @@ export interface NewCluster {
   readonly birth: number;
   /** What the new cluster is made from in a restore or recovery. Absent for an ordinary bootstrap. */
   readonly succession?: Succession;
+  /** Leaves out the record that holds back the start of a restored cluster. */
+  readonly startsAtOnce?: boolean;
   /** Former members, whose elections are ignored. */
   readonly removed: readonly string[];
   readonly random: Random;
@@ -125,7 +127,8 @@ export async function forceNewCluster(
       setRecord(logTailKey, { index, term }),
       setRecord(hardStateKey, { term, vote: null }),
       setIdentity(identity),
-      ...(succession === undefined ? [] : await successionOps(storage, succession)),
+      ...(succession === undefined ? [] : [await timeJumpLevel(storage)]),
+      ...(succession === undefined || cluster.startsAtOnce ? [] : [setRecord(unstartedKey, succession.kind)]),
       setRecord(inheritedEndKey, Math.min(before, last.index)),
     ],
     { sync: true },
@@ -133,8 +136,8 @@ export async function forceNewCluster(
   return identity;
 }
 
-async function successionOps(storage: Storage, { kind }: Succession): Promise<BatchOp[]> {
+async function timeJumpLevel(storage: Storage): Promise<BatchOp> {
   const before = (await readRecord<StoredCapabilities>(storage, capabilitiesKey))?.levelInUse ?? FeatureLevel.initial;
   const capabilities: StoredCapabilities = { levelInUse: Math.max(before, FeatureLevel.timeJump), members: [] };
-  return [setRecord(unstartedKey, kind), setRecord(capabilitiesKey, capabilities)];
+  return setRecord(capabilitiesKey, capabilities);
 }

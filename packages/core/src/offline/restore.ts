@@ -21,6 +21,11 @@ export interface RestoreOptions {
   /** The address of the node's transport. Default: the address of the member with this id in the backup. */
   readonly address?: string;
   readonly port?: number;
+  /**
+   * The node starts the new cluster at once, without asking whether other members were restored too, or still run. Give
+   * it for one member at most. Default false.
+   */
+  readonly alone?: boolean;
   /** Checks the backup and the storage, and writes nothing. Default false. */
   readonly dryRun?: boolean;
   /** Default: the system's clocks. */
@@ -109,10 +114,11 @@ async function restoreInto(
   );
   const removed = configuration.members.map(({ id }) => id).filter((id) => id !== nodeId);
   // This write commits the restore: an interruption before it leaves a storage that counts as empty.
-  await forceNewCluster(storage, { clusterId, member, last: { index, term }, ...next, removed, random }, [
-    setRecord(logStartKey, { index, term }),
-    setRecord(snapshotKey, { key, metadata: header.snapshot }),
-  ]);
+  await forceNewCluster(
+    storage,
+    { clusterId, member, last: { index, term }, ...next, removed, random, startsAtOnce: options.alone === true },
+    [setRecord(logStartKey, { index, term }), setRecord(snapshotKey, { key, metadata: header.snapshot })],
+  );
   return result;
 }
 

@@ -58,7 +58,7 @@ describe('a backup', () => {
 
       await using other = new TestCluster([], tuning);
       const storage = memoryStorage();
-      const result = await RaftNode.restore(inPieces(backup), storage, { nodeId: 'd', ...where('d') });
+      const result = await RaftNode.restore(inPieces(backup), storage, { nodeId: 'd', ...where('d'), alone: true });
       expect(result).toMatchObject({ nodeId: 'd', clusterId: 'default' });
       other.storages.set('d', storage);
       const restored = await other.start('d');

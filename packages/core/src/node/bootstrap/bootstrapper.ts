@@ -1,5 +1,6 @@
 import type { Discovery } from '../../contracts/discovery.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { Message } from '../../contracts/messages.js';
+import type { PeerAddress, Sender } from '../../contracts/transport.js';
 import type { Identity } from '../../disk/identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
@@ -13,17 +14,20 @@ import { UnlistedMembers } from '../membership/unlisted-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { AddressBook, type AddressBookParts } from './address-book.js';
 import { BootstrapGuard } from './bootstrap-guard.js';
+import { Callers } from './callers.js';
 import { DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 import { ForeignMembers } from './foreign-members.js';
 import { Formation } from './formation.js';
 import { initialMembersOf } from './initial-members.js';
 import { Joining } from './join.js';
+import { JoinTargets } from './join-targets.js';
 import { OwnAddress } from './own-address.js';
 import { PeerAgreement } from './peer-agreement.js';
 import { PeerContact, type PeerContactParts } from './peer-contact.js';
 import { Rejoining } from './rejoin.js';
 import { RestoredStart } from './restored-start.js';
 import { Search } from './search.js';
+import { WaitLog } from './wait-log.js';
 
 export interface BootstrapperParts
   extends ContextWith<'driver' | 'peerRpc'>,
@@ -49,9 +53,12 @@ export class Bootstrapper {
   readonly probes: Probes;
   readonly restoredStart: RestoredStart;
   readonly agreement: PeerAgreement;
-  readonly search: Search;
   /** Null without `autoRejoin`. */
   readonly rejoining: Rejoining | null;
+  private readonly search: Search;
+  private readonly targets: JoinTargets;
+  private readonly callers: Callers;
+  private readonly waitLog: WaitLog;
   private readonly guard: BootstrapGuard;
   private readonly unlisted: UnlistedMembers;
   private readonly joining: Joining;
@@ -64,7 +71,7 @@ export class Bootstrapper {
   constructor(private readonly parts: BootstrapperParts) {
     const { options, transport, admission } = parts;
     this.discoveredPeers = options.discovery === undefined ? null : this.makeDiscoveredPeers(options.discovery);
-    const accepted = (): readonly PeerAddress[] => this.formation.accepted;
+    const accepted = (): readonly PeerAddress[] => [...this.formation.accepted, ...this.targets.peers];
     this.members = new AddressBook({
       ...parts,
       accepted,
@@ -75,6 +82,14 @@ export class Bootstrapper {
     // Any member forwards join requests, with or without a registry.
     const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
     this.joining = new Joining({ ...parts, address: advertised });
+    this.targets = new JoinTargets({
+      ...parts,
+      probes: () => this.probes,
+      address: () => this.ownAddress.current,
+      onChange: () => this.members.syncPeers(),
+    });
+    this.callers = new Callers({ ...parts, probes: () => this.probes });
+    this.waitLog = new WaitLog(parts);
     const listed = (): string[] => this.registered.map(({ id }) => id);
     const onUnsupported = (peer: string): void => this.joining.ask(peer);
     const rejoining = new Rejoining({ ...parts, address: advertised, listed, onUnsupported });
@@ -95,6 +110,7 @@ export class Bootstrapper {
       ...parts,
       discoveredPeers,
       members: this.members,
+      callers: () => this.callers.ids,
       ownAddress: () => this.ownAddress.current,
       held: () => this.restoredStart.report,
       onReport: (id, report) => this.answered(id, report),
@@ -106,6 +122,9 @@ export class Bootstrapper {
       ...parts,
       probes,
       peers: () => (this.waitsForRegistry ? null : this.listed),
+      contacts: () => [...this.targets.peers.map(({ id }) => id), ...this.callers.ids],
+      isListening: () => this.callers.isListening,
+      targetStates: () => this.targets.states,
       join: (peer, source) => this.joining.askRestored(peer, this.ownAddress.current, source),
       onStarted: () => admission.start(),
     });
@@ -124,6 +143,13 @@ export class Bootstrapper {
     return this.discoveredPeers?.hasResponded === false && this.parts.options.peers.length === 0;
   }
 
+  /** Why this empty node has no cluster yet, if `join`, a caller or the registry is the reason; otherwise null. */
+  get waitsBecause(): string | null {
+    const { replica } = this.parts;
+    if (replica.hasCluster || this.restoredStart.report !== null) return this.search.why;
+    return this.targets.why ?? this.callersWhy ?? this.search.why;
+  }
+
   /** Why the registry does not respond now; null if it does, or if there is none. */
   get registryFailure(): string | null {
     return this.discoveredPeers?.outage ?? null;
@@ -132,11 +158,14 @@ export class Bootstrapper {
   start(): void {
     this.reportWildcards();
     this.discoveredPeers?.start();
+    this.callers.start();
+    this.targets.poll(this.parts.clock.now());
     this.probes.poll(this.parts.clock.now());
     this.formation.start();
   }
 
   async stop(): Promise<void> {
+    this.targets.stop();
     await Promise.all([this.discoveredPeers?.stop(), this.formation.stop(), this.restoredStart.stop()]);
   }
 
@@ -146,11 +175,20 @@ export class Bootstrapper {
     this.restoredStart.poll(now);
     this.agreement.poll(now);
     this.guard.poll(now);
-    this.search.poll(now);
+    this.targets.poll(now);
+    this.waitLog.poll(now, this.waitsBecause);
     this.unlisted.poll(now);
   }
 
+  /** Called for every message. */
+  heard(from: Sender, message: Message): void {
+    this.contact.heard(from, message);
+    if (this.parts.replica.hasCluster || this.members.dialled(from.id) !== null) return;
+    if (this.restoredStart.report !== null || this.bootstrapsAlone) this.callers.add(from.id);
+  }
+
   unreachable(id: string, reason: string): void {
+    this.callers.unreachable(id);
     this.probes.unreachable(id, reason);
     const dialled = this.members.dialled(id);
     if (dialled !== null) this.discoveredPeers?.unreachable(dialled, reason);
@@ -181,6 +219,15 @@ export class Bootstrapper {
     return this.discoveredPeers?.nodes ?? [];
   }
 
+  private get bootstrapsAlone(): boolean {
+    const { peers, join } = this.parts.options;
+    return peers.length === 1 && join.length === 0;
+  }
+
+  private get callersWhy(): string | null {
+    return this.bootstrapsAlone ? this.callers.why : null;
+  }
+
   private isSuspected(id: string): boolean {
     return this.discoveredPeers?.isSuspected(id) === true;
   }
@@ -203,8 +250,11 @@ export class Bootstrapper {
         this.ownAddress.reachedAt(report.dials);
       }
     }
+    this.callers.answered(id);
     this.restoredStart.poll(clock.now());
-    if (!replica.hasCluster) this.formation.proceed();
+    if (replica.hasCluster) return;
+    if (this.restoredStart.report === null) this.targets.ask(id);
+    this.formation.proceed();
   }
 
   /**
@@ -253,6 +303,7 @@ export class Bootstrapper {
     const { nodeId, incarnation } = identity;
     const allNodes = (): readonly PeerAddress[] => [{ id: nodeId, ...advertised() }, ...this.registered];
     const isBarred = (): boolean =>
+      options.join.length > 0 ||
       this.waitsForRegistry ||
       (peers.length === 0 && (this.guard.obstacle !== null || this.discoveredPeers?.incomplete !== undefined));
     const initialMembers = (): readonly PeerAddress[] =>
@@ -262,7 +313,9 @@ export class Bootstrapper {
       incarnation,
       discovers: discovery !== undefined && peers.length === 0,
       initialMembers,
-      mayPropose: () => initialMembers().every(({ id }) => id === nodeId || this.probes.of(id).hasResponded),
+      mayPropose: () =>
+        this.callersWhy === null &&
+        initialMembers().every(({ id }) => id === nodeId || this.probes.of(id).hasResponded),
       discoveredPeers: () => this.registered,
       isFormed: () => replica.log.lastIndex > 0 || !replica.log.isWhole || identity.formerly.length > 0,
       onFormedWithout: (peer) => {

@@ -1,6 +1,6 @@
 import { majority } from '../../consensus/state/quorum.js';
 import { unstartedKey } from '../../disk/keys.js';
-import type { HeldStart } from '../../disk/unstarted.js';
+import { type HeldStart, mayStartRestored } from '../../disk/unstarted.js';
 import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
 import { backupAdvice } from '../../util/advice.js';
@@ -13,6 +13,12 @@ export interface RestoredStartParts extends ContextWith<'driver'> {
   readonly probes: Pick<Probes, 'of'>;
   /** The configured and discovered peers; null while the registry has not answered. */
   peers(): readonly string[] | null;
+  /** The nodes at the addresses of `join`, and those that dial this one. They may have a cluster, but start none for it. */
+  contacts(): readonly string[];
+  /** Whether the dials of an existing cluster may still come. */
+  isListening(): boolean;
+  /** What is known of the addresses of `join`. */
+  targetStates(): string;
   /** Asks a member of the cluster that was restored from `source` to add this node. */
   join(peer: string, source: string): void;
   onStarted(): void;
@@ -22,6 +28,11 @@ interface Obstacle {
   readonly reason: string;
   /** True if waiting will not remove the obstacle. */
   readonly isConflict: boolean;
+}
+
+/** Whether the report comes from a member of a cluster that still counts on this node. It may lack a leader for that reason. */
+function dialsThis(report: PeerReport | null): boolean {
+  return report !== null && report.origin !== '' && report.held === null && report.dials !== null;
 }
 
 /**
@@ -108,6 +119,9 @@ export class RestoredStart {
     const { probes, options } = this.parts;
     const found = held.kind === 'restored' ? this.againstRestore(peers, held) : this.againstRecovery(peers, held);
     if (found !== null || this.isChosen) return found;
+    if (held.kind === 'restored' && this.parts.isListening()) {
+      return { reason: 'is checking that no running cluster dials it', isConflict: false };
+    }
     // A peer that refuses connections is waited for too: nodes that are started together begin to listen a moment
     // apart.
     const unresponsive = peers.filter((id) => !probes.of(id).hasResponded);
@@ -115,10 +129,11 @@ export class RestoredStart {
     return { reason: `is checking whether ${unresponsive.join(', ')} were ${held.kind} too`, isConflict: false };
   }
 
-  private againstRestore(peers: readonly string[], { source }: HeldStart): Obstacle | null {
-    const { probes, replica, join } = this.parts;
+  private againstRestore(peers: readonly string[], { source, hadOthers }: HeldStart): Obstacle | null {
+    const { probes, replica, options, join } = this.parts;
+    const known = [...new Set([...peers, ...this.parts.contacts()])];
     const reportOf = (id: string): PeerReport | null => probes.of(id).report;
-    const siblings = peers.filter((id) => this.isSibling(id));
+    const siblings = known.filter((id) => this.isSibling(id));
     const sibling = siblings.find((id) => reportOf(id)!.leader === id) ?? siblings[0];
     this.hasSeenCluster ||= sibling !== undefined;
     if (sibling !== undefined) join(sibling, source);
@@ -135,7 +150,9 @@ export class RestoredStart {
         isConflict: true,
       };
     }
-    const running = peers.filter((id) => reportOf(id)?.leader != null);
+    const running = known.filter(
+      (id) => reportOf(id)?.leader != null || (!peers.includes(id) && dialsThis(reportOf(id))),
+    );
     if (running.length > 0 && !this.isChosen) {
       const next = `to join it, move this node's data directory aside and run replaceNode('${replica.id}') there; to replace it, first ${backupAdvice('its leader')}, then stop its nodes`;
       return {
@@ -143,6 +160,7 @@ export class RestoredStart {
         isConflict: true,
       };
     }
+    if (!this.isChosen && !mayStartRestored(options, hadOthers)) return this.withoutPeers();
     const first = peers.find(
       (id) => id < replica.id && (same.includes(id) || !(probes.of(id).hasResponded || this.isChosen)),
     );
@@ -156,6 +174,17 @@ export class RestoredStart {
       reason: `is waiting for ${first}, which starts the cluster if it was restored too: ${next}`,
       isConflict: false,
     };
+  }
+
+  /** Other members may have been restored from the backup too, and nothing tells this node which of them starts. */
+  private withoutPeers(): Obstacle {
+    const { options, targetStates } = this.parts;
+    const alone = 'restore one member with the option alone (raft restore --alone)';
+    const reason =
+      options.join.length > 0
+        ? `is waiting to join a member that has started the cluster from it: ${targetStates()}. If no member has peers, ${alone}`
+        : `does not start a cluster alone, because the backup has other members, which may have been restored too: give it peers or join, or ${alone}`;
+    return { reason, isConflict: false };
   }
 
   /**

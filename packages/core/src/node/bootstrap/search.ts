@@ -26,10 +26,8 @@ export function removalAdvice(discovery: Discovery | undefined, what: 'it' | 'th
   return `remove ${what} from the registry${details === undefined ? '' : ` (${details})`}`;
 }
 
-/** Explains and logs why a node with a registry has no cluster yet. */
+/** Explains why a node with a registry has no cluster yet. */
 export class Search {
-  private last: { readonly why: string | null; readonly logAt: number } = { why: null, logAt: 0 };
-
   constructor(private readonly parts: SearchParts) {}
 
   /** Whether this node knows only a loopback address for itself, which `peer` could not dial. */
@@ -66,15 +64,5 @@ export class Search {
     return found === 1 && bootstrapExpect === undefined && autoJoin
       ? `found no other node in ${where}: ${advice}`
       : null;
-  }
-
-  /** Logs each reason from `why` once, if it persists for longer than nodes usually need to start. */
-  poll(now: number): void {
-    const { replica, options, logger } = this.parts;
-    const { why } = this;
-    if (why !== this.last.why) this.last = { why, logAt: now + 2 * options.electionTimeoutMaxMs };
-    if (why === null || now < this.last.logAt) return;
-    this.last = { why, logAt: Number.POSITIVE_INFINITY };
-    logger.warn({}, `${replica.id} ${why}`);
   }
 }

@@ -105,7 +105,7 @@ const notFormed: Explanation = (running) => {
   const { replica, bootstrapper } = running;
   const { formation } = bootstrapper;
   if (replica.hasCluster || !replica.log.isWhole) return null;
-  const searching = bootstrapper.search.why;
+  const searching = bootstrapper.waitsBecause;
   if (searching !== null) return searching;
   const existing = formation.existing.current;
   if (bootstrapper.rejoining !== null && existing !== null) {

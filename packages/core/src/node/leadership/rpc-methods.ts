@@ -23,6 +23,7 @@ export function leaderMethods(
 ): LeaderHandlers {
   const methods: { readonly [M in LeaderMethod]: Handler<M> } = {
     addNode: ({ member, ...options }, timeoutMs) => membership.add(member, timeoutMs, options),
+    addJoiner: (node, timeoutMs) => membership.join(node, timeoutMs),
     removeNode: ({ id, ...options }, timeoutMs) => membership.remove(id, timeoutMs, options),
     promoteNode: ({ id, ...options }, timeoutMs) => membership.promote(id, timeoutMs, options),
     demoteNode: ({ id, ...options }, timeoutMs) => membership.demote(id, timeoutMs, options),

@@ -22,6 +22,7 @@ import {
   planUpdate,
   waitsForVacancy,
 } from './changes.js';
+import { planJoin } from './join-plan.js';
 import type { NewMembers } from './new-members.js';
 import { leadershipLost, rejection } from './rejections.js';
 import { checkVotersWrite } from './write-check.js';
@@ -80,6 +81,11 @@ export class Membership {
     await newMembers.checkStorage(member.id);
     const added = await this.change(plan, left(), options);
     return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, left(), options);
+  }
+
+  /** Adds a node that has asked for it. It does not wait for the promotion. */
+  async join({ id, address, port }: NewMember, timeoutMs: number): Promise<MembershipResult> {
+    return this.change(planJoin({ id, address, port }, this.parts.replica), timeoutMs);
   }
 
   /** Lets a member restart with empty storage. If it was a voter, waits until it is promoted again. */

@@ -55,8 +55,8 @@ export async function load<C, R, Q, A>(
     hasDiverged: options.code.isReplayed && (await readRecord<true>(storage, divergedKey)) === true,
   };
   const { identity, state } = await openData(options, reading);
-  const hasPeers = options.peers.length > 1 || options.discovery !== undefined;
-  const start = await holdStart(state, { storage, durable, hasPeers });
+  const isInProcess = options.transport.isInProcess === true;
+  const start = await holdStart(state, { storage, durable, company: options, isInProcess });
   const machineApplied = last === undefined || kept === 0 ? kept : validLastApplied(kept, last, state);
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
   const { log } = start.state;

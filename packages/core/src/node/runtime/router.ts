@@ -35,7 +35,7 @@ export function reportLoss<C, R, Q, A>(parts: Parts<C, R, Q, A>, peer: string, r
 
 function receive<C, R, Q, A>(parts: Parts<C, R, Q, A>, from: Sender, message: Message): void {
   parts.instrumentation.received(from.id, message);
-  parts.bootstrapper.contact.heard(from, message);
+  parts.bootstrapper.heard(from, message);
   switch (message.type) {
     case 'proposeRequest':
       return parts.forwarded.receive(from, message);

@@ -1,0 +1,65 @@
+import type { NodeContext } from '../context/context.js';
+import type { Probes } from '../identity/probes.js';
+
+export interface CallersParts extends NodeContext {
+  probes(): Pick<Probes, 'of'>;
+}
+
+/**
+ * The nodes that dial this one while it could start a cluster without asking anybody. They may be the members of a
+ * cluster that has grown from this node, which has since lost its disk or was restored.
+ */
+export class Callers {
+  /** The first caller that turned out to have a cluster, and an address for this node. */
+  #claimant: string | null = null;
+  readonly #ids = new Set<string>();
+  readonly #parts: CallersParts;
+  #since = Number.POSITIVE_INFINITY;
+
+  constructor(parts: CallersParts) {
+    this.#parts = parts;
+  }
+
+  /** The callers to probe. */
+  get ids(): readonly string[] {
+    return this.#parts.replica.hasCluster ? [] : [...this.#ids];
+  }
+
+  /** Whether a member of an existing cluster may still dial, or a caller has yet to say where it belongs. */
+  get isListening(): boolean {
+    const { options, transport, clock, probes } = this.#parts;
+    if (options.peers.length > 1 || options.discovery !== undefined || transport.isInProcess === true) return false;
+    // A member that misses this node sends it a heartbeat or a request for its vote within an election timeout, and the
+    // transport delays the dial by up to a quarter of the shortest one.
+    const waitMs = options.electionTimeoutMaxMs + options.electionTimeoutMinMs / 4;
+    return clock.now() < this.#since + waitMs || this.ids.some((id) => !probes().of(id).hasResponded);
+  }
+
+  /** Why an empty node must not bootstrap a cluster of its own now; null if it may. */
+  get why(): string | null {
+    const { id } = this.#parts.replica;
+    if (this.#claimant === null) {
+      return this.isListening ? 'is checking that no existing cluster dials it, before it bootstraps one: wait' : null;
+    }
+    const next = `to take its place there, run replaceNode('${id}') on a member, or addNode('${id}') if it was removed`;
+    return `has no data, and does not bootstrap a cluster, because the existing cluster of ${this.#claimant} dials it: ${next}`;
+  }
+
+  /** Call it once the transport listens. */
+  start(): void {
+    this.#since = this.#parts.clock.now();
+  }
+
+  add(id: string): void {
+    this.#ids.add(id);
+  }
+
+  unreachable(id: string): void {
+    this.#ids.delete(id);
+  }
+
+  answered(id: string): void {
+    const { report } = this.#parts.probes().of(id);
+    if (this.#ids.has(id) && report !== null && report.origin !== '' && report.dials !== null) this.#claimant ??= id;
+  }
+}

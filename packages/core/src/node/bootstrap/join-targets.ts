@@ -1,0 +1,159 @@
+import { RaftError } from '../../contracts/errors.js';
+import type { PeerAddress } from '../../contracts/transport.js';
+import { placeIn, placeText } from '../../log/places.js';
+import type { Probes } from '../identity/probes.js';
+import type { LeaderRpc } from '../leadership/leader-rpc.js';
+import type { JoinResponse, Place } from '../loop/peer-payloads.js';
+import type { ContextWith } from '../shared/shared-parts.js';
+import { RecentAnswer } from './recent-answer.js';
+
+export interface JoinTargetsParts extends ContextWith<'peerRpc'> {
+  readonly leaderRpc: LeaderRpc;
+  probes(): Pick<Probes, 'of'>;
+  /** This node's address, for the cluster to store. */
+  address(): Place;
+  /** Called when `peers` has changed. */
+  onChange(): void;
+}
+
+/** One address of the option `join`. */
+interface Target {
+  readonly place: Place;
+  /** The node that listens there; null while that is not known. */
+  id: string | null;
+  /** Why there is no id. */
+  problem: string;
+  /** When the address is next asked for its id. Infinite during a request. */
+  nextAt: number;
+}
+
+function problemOf({ code, message }: RaftError): string {
+  if (code === 'RAFT_CLUSTER_MISMATCH') return `has another clusterId (${message})`;
+  const isUnreachable = code === 'RAFT_CONNECTION_FAILED' || code === 'RAFT_CONNECTION_TIMEOUT';
+  return isUnreachable ? `is unreachable (${message})` : `cannot be joined (${message})`;
+}
+
+/**
+ * The option `join`: a node without a cluster finds out who is at these addresses, and asks one of those members to
+ * have it added. Its probe has been answered by then, so that member can dial it.
+ */
+export class JoinTargets {
+  readonly #targets: readonly Target[];
+  readonly #refusal: RecentAnswer;
+  readonly #parts: JoinTargetsParts;
+  /** The cluster that this node has asked. It asks no other, because both would add it. */
+  #origin: string | null = null;
+  #askedAt = Number.NEGATIVE_INFINITY;
+  #isStopped = false;
+
+  constructor(parts: JoinTargetsParts) {
+    const { options, peerRpc } = parts;
+    this.#parts = parts;
+    this.#refusal = new RecentAnswer(parts);
+    this.#targets = options.join.map((text) => ({
+      place: placeIn(text)!,
+      id: null,
+      problem: 'has not answered yet',
+      nextAt: Number.NEGATIVE_INFINITY,
+    }));
+    peerRpc.on('enlist', ({ id }, place) => this.#forward(id, place));
+  }
+
+  /** The nodes to dial. The list may have this node's own address, so that all members can share it. */
+  get peers(): readonly PeerAddress[] {
+    const { replica } = this.#parts;
+    if (replica.hasCluster) return [];
+    return this.#targets.flatMap(({ id, place }) => (id === null || id === replica.id ? [] : { id, ...place }));
+  }
+
+  /** Why the node has not joined yet; null if it has, or has no `join`. */
+  get why(): string | null {
+    if (this.#parts.replica.hasCluster || this.#targets.length === 0) return null;
+    const refusal = this.#refusal.current;
+    if (refusal) return `has asked to join the cluster, and was refused: ${refusal}`;
+    return `is waiting to join a cluster: ${this.states}`;
+  }
+
+  /** What is known of each address. */
+  get states(): string {
+    return this.#targets.map((target) => `${placeText(target.place)} ${this.#stateOf(target)}`).join('; ');
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  poll(now: number): void {
+    const { replica, probes } = this.#parts;
+    if (replica.hasCluster) return;
+    for (const target of this.#targets) {
+      const isSettled = target.id !== null && probes().of(target.id).hasResponded;
+      if (!isSettled && now >= target.nextAt) void this.#identify(target);
+    }
+  }
+
+  /** Asks the node `id`, which has just answered a probe, if it is a target and knows a leader. */
+  ask(id: string): void {
+    const { peerRpc, probes, clock, options, logger, address } = this.#parts;
+    const { report } = probes().of(id);
+    if (report?.leader == null || !this.peers.some((peer) => peer.id === id)) return;
+    if (this.#origin === null) logger.info({ peer: id }, 'requesting to join the cluster');
+    this.#origin ??= report.origin;
+    if (report.origin !== this.#origin || clock.now() < this.#askedAt + options.electionTimeoutMinMs / 2) return;
+    this.#askedAt = clock.now();
+    peerRpc.ask(
+      id,
+      'enlist',
+      address(),
+      ({ refusal }) => this.#refusal.set(refusal),
+      () => this.#refusal.set(`${id} runs an earlier release, which does not support join: upgrade it`),
+    );
+  }
+
+  async #identify(target: Target): Promise<void> {
+    const { transport, clock, options, onChange } = this.#parts;
+    const before = target.id;
+    target.nextAt = Number.POSITIVE_INFINITY;
+    try {
+      target.id = await transport.identify!(target.place);
+    } catch (error) {
+      target.id = null;
+      target.problem = problemOf(RaftError.from(error));
+    }
+    target.nextAt = clock.now() + options.electionTimeoutMinMs / 2;
+    if (target.id !== before && !this.#isStopped) onChange();
+  }
+
+  async #forward(id: string, { address, port }: Place): Promise<JoinResponse> {
+    const { leaderRpc, options } = this.#parts;
+    try {
+      await leaderRpc.call(
+        'addJoiner',
+        { id, address, port },
+        { timeoutMs: options.electionTimeoutMaxMs, repeatable: true },
+      );
+      return { refusal: '' };
+    } catch (error) {
+      return { refusal: RaftError.from(error).message };
+    }
+  }
+
+  #stateOf({ id, problem }: Target): string {
+    const { replica, probes, address } = this.#parts;
+    if (id === null) return problem;
+    if (id === replica.id) return `is this node, or has its id`;
+    const { report } = probes().of(id);
+    if (report === null) {
+      const replace = `if '${replica.id}' is a member at another address, correct the id, or run replaceNode('${replica.id}') with the new address`;
+      return `is ${id}, which has not answered: it must be able to reach this node at ${placeText(address())}; ${replace}`;
+    }
+    if (report.origin === '')
+      return `is ${id}, which belongs to no cluster yet: the first member needs peers, and no join`;
+    if (this.#origin !== null && report.origin !== this.#origin) {
+      return `is ${id}, which belongs to another cluster than the one that this node has asked`;
+    }
+    return report.leader === null
+      ? `is ${id}, which has no leader: see why() there`
+      : `is ${id}, which follows ${report.leader}`;
+  }
+}

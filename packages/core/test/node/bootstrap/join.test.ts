@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
+import { MemoryRegistry, memoryDiscovery, memoryTransport } from '../../../src/index.js';
+import { after } from '../support/clock.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
+import { at, grown, membersOn, onPort, untilMembers } from '../support/growing.js';
+
+describe('a node with join', () => {
+  it('becomes a voter through any member, beside others that join, and nobody logs a warning', async () => {
+    const lines = [];
+    await using cluster = await grown('bc', { logger: recordingLogger(lines) });
+    const follower = await cluster.follower();
+    await cluster.start('d', { join: [at('z'), at('d'), at(follower.nodeId)] });
+    await untilMembers(cluster, 'a', 'a,b,c,d');
+    await after(2_000);
+    expect((await cluster.node('d').apply({ add: 1 })).value).toBe(101);
+    expect(lines.filter(({ level }) => level === 'warn' || level === 'error')).toEqual([]);
+    for (const node of cluster.nodes.values()) expect(node.clusterInfo().warnings).toEqual([]);
+  });
+
+  it('ignores the option once it has data', async () => {
+    await using cluster = await grown('bc');
+    await using other = await cluster.start('z', { peers: [addressOf('z')] });
+    const { index } = cluster.node('a').configuration();
+    await cluster.node('c').stop();
+    const again = await cluster.start('c', { join: at('z') });
+    expect((await again.apply({ add: 1 })).value).toBe(101);
+    expect([again.configuration().index, membersOn(other)]).toEqual([index, 'z']);
+  });
+
+  it('never bootstraps a cluster, even if peers lists only itself, and says what it waits for', async () => {
+    await using cluster = new TestCluster([], { stabilizationTimeMs: 100 });
+    const lines = [];
+    const b = await cluster.start('b', { peers: [addressOf('b')], join: at('a'), logger: recordingLogger(lines) });
+    const x = await cluster.start('x', { join: at('a'), clusterId: 'other' });
+    const y = await cluster.start('y', { join: at('b') });
+    await after(2_000);
+    expect(b.why()).toContain(`b is waiting to join a cluster: ${at('a')} is unreachable`);
+    expect(lines.filter(({ message }) => message.includes('is unreachable'))).toMatchObject([{ level: 'warn' }]);
+    expect(y.why()).toContain('is b, which belongs to no cluster yet');
+    const a = await cluster.start('a', { peers: [addressOf('a')] });
+    await untilMembers(cluster, 'a', 'a,b,y');
+    expect(x.why()).toContain(`${at('a')} has another clusterId`);
+    expect(membersOn(a)).toBe('a,b,y');
+  });
+
+  it('joins only one of two clusters that it is given', async () => {
+    await using cluster = new TestCluster([], { stabilizationTimeMs: 100 });
+    const [a, z] = await Promise.all([...'az'].map((id) => cluster.start(id, { peers: [addressOf(id)] })));
+    await Promise.all([a.barrier(), z.barrier()]);
+    await cluster.start('b', { join: [at('a'), at('z')] });
+    await after(3_000);
+    expect([membersOn(a), membersOn(z)]).toEqual(['a,b', 'z']);
+  });
+
+  it('takes the place of a member that was removed, or replaced, after it lost its disk', async () => {
+    await using cluster = await grown('bc');
+    for (const free of [
+      (a) => a.removeNode('c'),
+      (a) => a.replaceNode(...placeOf('c'), { timeoutMs: 100 }).catch(() => {}),
+    ]) {
+      await cluster.node('c').stop({ graceful: false });
+      cluster.storages.delete('c');
+      await free(cluster.node('a'));
+      await cluster.start('c', { join: at('b') });
+      await untilMembers(cluster, 'a', 'a,b,c');
+      expect((await cluster.node('c').read('total')).value).toBe(100);
+    }
+  });
+
+  it('stops, if it has lost the disk of a voter that nobody has replaced', async () => {
+    await using cluster = await grown('bc');
+    await cluster.node('c').stop({ graceful: false });
+    cluster.storages.delete('c');
+    const wiped = await cluster.start('c', { join: at('a') });
+    await expect(wiped.closed).rejects.toMatchObject({ code: 'RAFT_IDENTITY_CONFLICT' });
+  });
+
+  it('is told to upgrade a member that does not know the request', async () => {
+    await using cluster = await grown('');
+    const inner = memoryTransport({ network: cluster.network, port: addressOf('b').port });
+    const send = (to, message) => inner.send(to, message.method === 'enlist' ? { ...message, method: 'x' } : message);
+    const b = await cluster.start('b', { join: at('a'), transport: { ...inner, send } });
+    await after(1_000);
+    expect(b.why()).toContain('a runs an earlier release, which does not support join: upgrade it');
+  });
+});
+
+describe('the leader refuses a join', () => {
+  it('while a voter is down, also right after an election, and grants it once that voter is removed', async () => {
+    await using cluster = await grown('bcd');
+    await cluster.node('d').stop({ graceful: false });
+    await after(300);
+    const e = await cluster.start('e', { join: at('b') });
+    for (const target of 'bcabca') {
+      await cluster.node('a').transferLeadership(target);
+      await after(130);
+    }
+    expect(membersOn(cluster.node('a'))).toBe('a,b,c,d');
+    expect(e.why()).toContain("voter 'd' does not respond: start it, or run removeNode('d')");
+    await cluster.node('a').removeNode('d');
+    await untilMembers(cluster, 'a', 'a,b,c,e');
+  });
+
+  it("at a member's address", async () => {
+    await using cluster = await grown('bc');
+    await cluster.node('c').stop({ graceful: false });
+    const typo = await cluster.start('cc', { join: at('a') });
+    await until(() => typo.why().includes(`member 'c' has the address ${at('c')}`));
+    expect(membersOn(cluster.node('a'))).toBe('a,b,c');
+  });
+
+  it.each([
+    ['10.0.0.1', '127.0.0.1', "'b' gives the loopback address 127.0.0.1:2"],
+    ['node-a', '::1', "'b' gives the loopback address [::1]:2"],
+    ['127.0.0.1', '10.0.0.2', "member 'a' has the loopback address 127.0.0.1:1"],
+  ])('between %s and %s, of which only one is on loopback', async (first, second, why) => {
+    await using cluster = new TestCluster([]);
+    const peers = [{ id: 'a', address: first, port: 1 }];
+    const a = await cluster.start('a', { peers, transport: onPort(cluster, { address: first, port: 1 }) });
+    const b = await cluster.start('b', {
+      join: `${first}:1`,
+      transport: onPort(cluster, { address: second, port: 2 }),
+    });
+    await until(() => b.why().includes(why));
+    expect(membersOn(a)).toBe('a');
+  });
+});
+
+it("a node that joins under a running member's id changes nothing, and says what to check", async () => {
+  await using cluster = await grown('bc');
+  await using twins = new TestCluster([]);
+  const twin = await twins.start('c', { join: at('a'), transport: onPort(cluster, addressOf('z')) });
+  await after(3_000);
+  expect(twin.why()).toContain("if 'c' is a member at another address, correct the id");
+  expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
+  expect(cluster.node('a').configuration().configuration.members).toMatchObject([...'abc'].map(addressOf));
+});
+
+it.each([
+  ...['', 'a', 'a:0', 'a:70000', '::1:7000', 'http://a:1', '0.0.0.0:7000', 'a=h:1', 'a:1,b:2', 7000, [{}]].map(
+    (join) => [{ join }, 'join must have the HOST:PORT of a member'],
+  ),
+  [{ join: 'a:1', discovery: memoryDiscovery({ registry: new MemoryRegistry() }) }, 'cannot be used with discovery'],
+  [{ join: 'a:1', transport: {} }, 'needs a transport that has the method identify'],
+])('the options %j are refused', (options, message) => {
+  expect(() => new TestCluster([]).make('b', options)).toThrow(message);
+});

@@ -1,0 +1,138 @@
+import { describe, expect, it } from 'vitest';
+import { memoryStorage, RaftNode } from '../../../src/index.js';
+import { after, clock } from '../support/clock.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
+import { at, grown, onPort, untilMembers } from '../support/growing.js';
+
+async function backupOf(node) {
+  const chunks = [];
+  for await (const chunk of node.backup()) chunks.push(Buffer.from(chunk));
+  return chunks;
+}
+
+async function restore(cluster, backup, nodeId, options = {}) {
+  const storage = memoryStorage();
+  const bytes = (async function* () {
+    yield* backup;
+  })();
+  await RaftNode.restore(bytes, storage, { nodeId, clock, ...options });
+  cluster.storages.set(nodeId, storage);
+}
+
+/** A stopped cluster of three, in which each member has the same backup restored. */
+async function restored(joiners = 'bc', first = 'a', optionsOf = () => ({})) {
+  const cluster = await grown(joiners, {}, first);
+  const backup = await backupOf(cluster.node(first));
+  await cluster[Symbol.asyncDispose]();
+  for (const id of first + joiners) await restore(cluster, backup, id, optionsOf(id));
+  return cluster;
+}
+
+const listening = (cluster, id, options = {}) =>
+  cluster.start(id, { transport: onPort(cluster, addressOf(id)), ...options });
+const asFirst = (cluster, id) => listening(cluster, id, { peers: [addressOf(id)] });
+const leadersOf = (cluster) => [...cluster.nodes.values()].filter((node) => node.isLeader).map((node) => node.nodeId);
+
+describe('an empty node whose peers list only itself', () => {
+  it('bootstraps at once within a process, and after one round of redials on a port', async () => {
+    await using cluster = new TestCluster([]);
+    const start = clock.now();
+    await (await cluster.start('a', { peers: [addressOf('a')] })).barrier();
+    expect(clock.now() - start).toBeLessThan(50);
+    const z = await asFirst(cluster, 'z');
+    expect(z.why()).toContain('is checking that no existing cluster dials it');
+    await cluster.start('y', { join: at('z') });
+    await z.barrier();
+    expect(clock.now() - start).toBeLessThan(300);
+  });
+
+  it.each([
+    ['bc', 0],
+    ['bc', 777],
+    ['b', 0],
+    ['b', 777],
+  ])('takes no write while %s, which joined it before it lost its disk %i ms ago, still run', async (others, ms) => {
+    await using cluster = await grown(others);
+    await cluster.node('a').stop({ graceful: false });
+    cluster.storages.delete('a');
+    await after(ms);
+    const wiped = await asFirst(cluster, 'a');
+    wiped.closed.catch(() => {});
+    await expect(wiped.apply({ add: 1 }, { timeoutMs: 2_000 })).rejects.toThrow();
+    expect(wiped.why()).toContain("replaceNode('a')");
+  });
+
+  it('takes its old place once it is replaced', async () => {
+    await using cluster = await grown('bc');
+    await cluster.node('a').stop({ graceful: false });
+    cluster.storages.delete('a');
+    await until(() => leadersOf(cluster).length === 1);
+    const replaced = cluster.node('b').replaceNode('a');
+    await asFirst(cluster, 'a');
+    await replaced;
+    expect((await cluster.node('a').apply({ add: 1 })).value).toBe(101);
+  });
+});
+
+describe('after a restore on every member', () => {
+  it('none leads without peers, until an operator adds the others on one', async () => {
+    await using cluster = await restored();
+    const [a] = await Promise.all([...'abc'].map((id) => listening(cluster, id)));
+    await after(3_000);
+    expect(leadersOf(cluster)).toEqual([]);
+    expect(a.why()).toContain('give it peers or join, or restore one member with the option alone');
+    for (const id of 'bc') await a.addNode(...placeOf(id));
+    expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
+  });
+
+  it.each(['zbc', 'bcz', 'czb'])('those with join follow the one with peers, if they start as %s', async (order) => {
+    await using cluster = await restored('bc', 'z');
+    for (const id of order) {
+      await (id === 'z' ? asFirst(cluster, id) : listening(cluster, id, { join: at('z') }));
+      await after(500);
+      expect(leadersOf(cluster).filter((leader) => leader !== 'z')).toEqual([]);
+    }
+    await untilMembers(cluster, 'c', 'b,c,z');
+    expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
+  });
+
+  it('members that all have join wait', async () => {
+    await using cluster = await restored();
+    const [a] = await Promise.all([...'abc'].map((id) => listening(cluster, id, { join: [...'abc'].map(at) })));
+    await after(3_000);
+    expect(leadersOf(cluster)).toEqual([]);
+    expect(a.why()).toContain('If no member has peers, restore one member with the option alone');
+  });
+
+  it('they follow the one that was restored alone', async () => {
+    await using cluster = await restored('bc', 'a', (id) => ({ alone: id === 'b' }));
+    await Promise.all([...'abc'].map((id) => listening(cluster, id, { join: [...'abc'].map(at) })));
+    await untilMembers(cluster, 'a', 'a,b,c');
+    expect((await cluster.node('a').apply({ add: 1 })).value).toBe(101);
+  });
+});
+
+it('the backup of a lone member starts without peers', async () => {
+  await using cluster = await restored('');
+  expect((await (await listening(cluster, 'a')).apply({ add: 1 })).value).toBe(101);
+});
+
+it.each([
+  ['bc', true],
+  ['bc', false],
+  ['b', false],
+])('a restored first member starts no cluster while %s run; backup from before they joined: %s', async (ids, isOld) => {
+  await using cluster = await grown('');
+  const old = await backupOf(cluster.node('a'));
+  await Promise.all([...ids].map((id) => cluster.start(id, { join: at('a') })));
+  await untilMembers(cluster, 'a', ['a', ...ids].join());
+  const backup = isOld ? old : await backupOf(cluster.node('a'));
+  await cluster.node('a').stop({ graceful: false });
+  await restore(cluster, backup, 'a');
+  const a = await asFirst(cluster, 'a');
+  await after(3_000);
+  expect(a.isLeader).toBe(false);
+  expect(a.why()).toContain('cannot start, because another cluster is running on');
+  for (const id of ids) await cluster.node(id).stop({ graceful: false });
+  expect((await a.apply({ add: 1 })).value).toBe(101);
+});
