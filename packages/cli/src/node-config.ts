@@ -1,4 +1,5 @@
 import {
+  type Config,
   type ConfigSource,
   type ConfiguredStorage,
   type CreateStorageOptions,
@@ -12,13 +13,18 @@ import { storageTypeFor } from './launcher/storage-type.js';
  * The sources of a node's configuration. Where the file names no `storage.type` and SQLite has no driver, the node uses
  * LevelDB. It keeps those data when a driver is installed later.
  */
-export async function sourcesOf(file: string, env: Io['env'] = {}): Promise<readonly ConfigSource[]> {
+export async function sourcesOf(
+  file: string,
+  env: Io['env'] = {},
+  flags?: Partial<Config>,
+): Promise<readonly ConfigSource[]> {
+  const given = flags === undefined ? [file] : [file, flags];
   // The file and the environment override the first source, and the file supplies the `node_id`.
-  const withLevel = [{ storage: { type: 'level' } } as ConfigSource, file];
+  const withLevel = [{ storage: { type: 'level' } } as ConfigSource, ...given];
   // The caller reports what is wrong with the file.
   const storage = (await loadConfig(withLevel, { env }).catch(() => null))?.config.storage;
   const mayChoose = storage?.type === 'level' && storage.sqlite.driver === undefined;
-  return mayChoose && storageTypeFor(storage.path) === 'level' ? withLevel : [file];
+  return mayChoose && storageTypeFor(storage.path) === 'level' ? withLevel : given;
 }
 
 /** The storage that `raft start` uses with this file. */

@@ -34,8 +34,8 @@ function freePort() {
   });
 }
 
-function configure(ids, securityOf = () => ({})) {
-  const peers = ids.map((id) => ({ id, address: '127.0.0.1', port: nodes.get(id).port }));
+function configure(ids, securityOf = () => ({}), listed = ids) {
+  const peers = listed.map((id) => ({ id, address: '127.0.0.1', port: nodes.get(id).port }));
   for (const id of ids) {
     const { port, adminPort } = nodes.get(id);
     const consensus = {
@@ -66,8 +66,8 @@ function printed(command, id) {
   if (command === 'raft check disk') words.push(folder);
   if (words[0] === 'init') return [...words, '--dir', join(folder, 'new')];
   return words.map((word, i) => {
-    if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1]).port}`;
-    if (word === 'n1.yaml') return join(folder, `${id}.yaml`);
+    if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1])?.port}`;
+    if (word.endsWith('.yaml')) return join(folder, `${id}.yaml`);
     if (word === 'n1' && words[0] === 'certs') return id;
     if (word === 'SIZE') return '64MiB';
     if (word === '10.0.0.1') return '127.0.0.1';
@@ -84,12 +84,13 @@ async function run(command, id = 'n1', code = 0) {
   return result;
 }
 
+function launch(id, words) {
+  const controller = new AbortController();
+  nodes.get(id).running = { controller, ended: raft(words, {}, [], controller.signal) };
+}
+
 function start(...ids) {
-  for (const id of ids) {
-    const controller = new AbortController();
-    const ended = raft(printed('raft start -c n1.yaml', id), {}, [], controller.signal);
-    nodes.get(id).running = { controller, ended };
-  }
+  for (const id of ids) launch(id, printed('raft start -c n1.yaml', id));
 }
 
 async function stop(...ids) {
@@ -131,7 +132,13 @@ it('the procedures of the runbook work as they are printed', async () => {
   await expect.poll(write, patiently).toBe(0);
   await expectCluster(...three);
 
-  configure([...three, 'n4']);
+  configure(['n4'], undefined, []);
+  const joinAt = `127.0.0.1:${nodes.get('n2').port}`;
+  launch('n4', [...printed('raft start -c n4.yaml --join 10.0.0.1:7000', 'n4').slice(0, -1), joinAt]);
+  await expectCluster(...three, 'n4');
+  await run('raft member remove n4');
+  await stop('n4');
+  moveAside('n4');
   start('n4');
   await run('raft member add n4 10.0.0.4:7000');
   await expectCluster(...three, 'n4');
@@ -209,6 +216,18 @@ it('the procedures of the runbook work as they are printed', async () => {
   moveAside(...three);
   for (const id of three) await run('raft restore cluster.backup -c n1.yaml', id);
   start(...three);
+  await expectCluster(...three);
+
+  await stop(...three);
+  moveAside(...three);
+  const alone = 'raft restore cluster.backup -c n1.yaml --alone';
+  expect((await run(alone, 'n1', 1)).notes).toContain('leave out --alone');
+  configure(three, (id) => ({ ...tls(id), ...encrypted }), []);
+  for (const id of three) await run(id === 'n2' ? alone : 'raft restore cluster.backup -c n1.yaml', id);
+  start('n2');
+  for (const id of ['n1', 'n3']) {
+    launch(id, [...printed('raft start -c n1.yaml', id), '--join', `127.0.0.1:${nodes.get('n2').port}`]);
+  }
   await expectCluster(...three);
 
   await stop('n2', 'n3');

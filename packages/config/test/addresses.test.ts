@@ -27,10 +27,26 @@ it.each([
   [{ peers: 'a=[fd00::1]:7000,b=10.0.0.2:7000' }, '0.0.0.0'],
   [{ peers: 'a=a:7000,b=b:7000' }, '0.0.0.0'],
   [{ peers: 'a=[::ffff:10.0.0.1]:7000,b=[::ffff:10.0.0.2]:7000' }, '0.0.0.0'],
-  [{ peers: 'a=[fd00::1]:7000' }, '0.0.0.0'],
+  [{ peers: 'a=[fd00::1]:7000' }, '::'],
+  [{ advertise_addr: 'fd00::1', join: '[fd00::2]:7000' }, '::'],
+  [{ join: '[::1]:7001' }, '::1'],
+  [{ join: 'localhost:7001, 127.0.0.1:7002' }, '127.0.0.1'],
+  [{ advertise_addr: '10.0.0.1', join: ['10.0.0.2:7000'] }, '0.0.0.0'],
 ])('a member listens on IPv6 only if it cannot work over IPv4: %j', async (source, host) => {
   const { config } = await loadConfig({ node_id: 'a', ...source }, { env: {} });
   expect(transportOptions(config).host).toBe(host);
+});
+
+it.each([
+  [{ join: '10.0.0.2:7000' }, 'advertise_addr'],
+  [{ join: 'node-b:7000', bind_addr: '::' }, 'advertise_addr'],
+  [{ join: '127.0.0.1' }, 'HOST:PORT'],
+  [{ join: 'http://127.0.0.1:7000' }, 'HOST:PORT'],
+  [{ join: '127.0.0.1:0' }, 'ports from 1 to 65535'],
+  [{ join: '0.0.0.0:7000', advertise_addr: '10.0.0.1' }, 'no wildcard'],
+  [{ join: '127.0.0.1:7000', discovery: { type: 'dns', service_name: 's' } }, 'join by themselves'],
+])('%j is refused', async (source, message) => {
+  await expect(loadConfig({ node_id: 'a', ...source }, { env: {} })).rejects.toThrow(message);
 });
 
 it("a node with a discovery of one's own stays on IPv4, where a proxy may lead its IPv6 address", async () => {

@@ -293,22 +293,19 @@ it('grows from a cluster of one to three, with its data', async () => {
   const alone = await joinCluster({ dir });
   await alone.kv.set('greeting', 'hello');
   await alone.stop();
-  const [adminPort, ...ports] = await freePorts(4);
-  const peers = ports.map((port, i) => `${'abc'[i]}=127.0.0.1:${port}`);
+  const [first, ...addresses] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   // By default, the leader watches each new member for ten seconds before it may vote.
   const config = { ...quiet, autopilot: { stabilization_time: 100 } };
-  const a = await joinCluster({ id: 'a', peers, dir, adminPort, config });
-  const joining = Promise.all(['b', 'c'].map((id) => joinCluster({ id, peers, dir: newFolder(), config: quiet })));
+  const a = await joinCluster({ id: 'a', peers: `a=${first}`, dir, config });
+  const joining = addresses.map((address, i) => ({ id: 'bc'[i], address, join: first, dir: newFolder(), config }));
+  const others = await Promise.all(joining.map((options) => joinCluster(options)));
   const cli = fileURLToPath(new URL('cli.js', builtUrl('cli')));
-  for (const peer of peers.slice(1)) {
-    const add = [cli, 'member', 'add', ...peer.split('='), '--yes', '--endpoint', `127.0.0.1:${adminPort}`];
-    await until(`${peer} is added`, () => outputOf(process.execPath, add).catch(() => false));
-  }
-  const others = await joining;
+  await outputOf(process.execPath, [cli, 'wait', '--dir', dir]);
   await a.stop();
   await others[0].kv.set('more', 1);
   expect((await others[1].kv.get('greeting')).value).toBe('hello');
   await Promise.all(others.map(({ stop }) => stop()));
+  await expect(joinCluster({ dir: joining[0].dir })).rejects.toThrow('is one of several members');
 });
 
 it('renews a lock through endpoints with a token and TLS, while the event loop is blocked', async () => {

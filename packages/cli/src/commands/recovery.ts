@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import type { ResolvedConfig } from '@raft/config';
 import { forOperators } from '@raft/config/internal';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
@@ -25,6 +26,22 @@ interface WithConfig {
 const configFlag = '-c, --config <file>';
 const configHelp = 'the configuration file of the node, which must be stopped; or use --dir';
 
+const othersRestore = 'Restore the same backup on its peers, or add them empty';
+const othersJoin = 'It leads a new cluster: let the other members join it, and restore none of them with --alone';
+
+/** The same command, repeated on every member, would otherwise make a cluster of each. */
+function requireNoOthers({ node_id: id, peers, join, discovery }: ResolvedConfig): void {
+  if (peers.some((peer) => peer.id !== id) || discovery.type !== 'static') {
+    throw invalidArgument(
+      `${id} finds the other members by itself, and agrees with them which one starts: leave out --alone`,
+    );
+  }
+  if (join.length === 0) return;
+  throw invalidArgument(
+    `${id} has join, so it joins the member that starts the cluster: leave out --alone, or remove join if ${id} is to be that member`,
+  );
+}
+
 /** Commands for backup, restore and disaster recovery. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
   addBackupCommands(program, { io, act });
@@ -38,50 +55,63 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         'with --dir: the id that the application gives joinCluster, or a if it gives none',
       ).conflicts('config'),
     )
+    .option('--alone', 'this member starts the new cluster, without peers; give it for one member at most')
     .addOption(backupKeyOption())
     .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
-      act(async (name: string, { config: path, id }: WithConfig, command: Command) => {
-        const invocation = Invocation.of(command, io);
-        await using input = await regularFile(name, io);
-        const file = input.path;
-        await stat(file);
-        const given = await backupKeysOf(command, io.env);
-        const configured =
-          path === undefined
-            ? await storageFor(dirOf(invocation), await RaftNode.verifyBackup(readBackup(file, given, io)), id, io.env)
-            : await storageOf(path, { env: io.env });
-        using _note = noteLeftFiles(configured, io);
-        const { storage, config, reachedAt } = configured;
-        const { node_id: nodeId, cluster_id: clusterId } = config;
-        const own = config.backup.encryption_key?.reveal();
-        const keys = [...given, ...(own === undefined ? [] : [own])];
-        const options = { nodeId, clusterId, ...reachedAt };
-        await checkStoragePlace(configured);
-        if (invocation.options.dryRun) {
-          // Opening a store that does not exist would create it.
-          const isNew = configured.path !== undefined && !existsSync(configured.path);
-          await RaftNode.restore(readBackup(file, keys, io), isNew ? memoryStorage() : storage, {
-            ...options,
-            dryRun: true,
-          });
-        }
-        if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`))) {
+      act(
+        async (
+          name: string,
+          { config: path, id, alone = false }: WithConfig & { alone?: boolean },
+          command: Command,
+        ) => {
+          const invocation = Invocation.of(command, io);
+          await using input = await regularFile(name, io);
+          const file = input.path;
+          await stat(file);
+          const given = await backupKeysOf(command, io.env);
+          const configured =
+            path === undefined
+              ? await storageFor(
+                  dirOf(invocation),
+                  await RaftNode.verifyBackup(readBackup(file, given, io)),
+                  id,
+                  io.env,
+                )
+              : await storageOf(path, { env: io.env });
+          using _note = noteLeftFiles(configured, io);
+          const { storage, config, reachedAt } = configured;
+          const { node_id: nodeId, cluster_id: clusterId } = config;
+          const own = config.backup.encryption_key?.reveal();
+          const keys = [...given, ...(own === undefined ? [] : [own])];
+          if (alone) requireNoOthers(config);
+          const options = { nodeId, clusterId, alone, ...reachedAt };
+          await checkStoragePlace(configured);
+          if (invocation.options.dryRun) {
+            // Opening a store that does not exist would create it.
+            const isNew = configured.path !== undefined && !existsSync(configured.path);
+            await RaftNode.restore(readBackup(file, keys, io), isNew ? memoryStorage() : storage, {
+              ...options,
+              dryRun: true,
+            });
+          }
+          if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`))) {
+            return ExitCode.healthy;
+          }
+          const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
+          await markRestored(configured, io);
+          const isIdAssumed = path === undefined && id === undefined;
+          const advice = isIdAssumed
+            ? `. Only the id '${nodeId}' can use this directory: for another member, restore into a new one with --id`
+            : '';
+          invocation.print.one(
+            'restore',
+            result,
+            `${nodeId} has the state of entry ${result.index}: start it. ${alone ? othersJoin : othersRestore}${advice}`,
+          );
           return ExitCode.healthy;
-        }
-        const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
-        await markRestored(configured, io);
-        const isIdAssumed = path === undefined && id === undefined;
-        const advice = isIdAssumed
-          ? `. Only the id '${nodeId}' can use this directory: for another member, restore into a new one with --id`
-          : '';
-        invocation.print.one(
-          'restore',
-          result,
-          `${nodeId} has the state of entry ${result.index}: start it. Restore the same backup on its peers, or add them empty${advice}`,
-        );
-        return ExitCode.healthy;
-      }),
+        },
+      ),
     );
   program
     .command('recover')

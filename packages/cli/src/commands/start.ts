@@ -13,9 +13,14 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
   program
     .command('start')
     .requiredOption('-c, --config <file>', 'the configuration file: see docs/reference/configuration.md')
+    .option(
+      '--join <host:port>',
+      'with empty storage: ask the cluster of this member to add the node; may be repeated',
+      (place: string, earlier: string[] = []) => [...earlier, ...place.split(',')],
+    )
     .description('run a node with a replicated map, until Ctrl-C; SIGHUP reloads the file')
     .action(
-      act(async ({ config }: { config: string }, command: Command) => {
+      act(async ({ config, join }: { config: string; join?: string[] }, command: Command) => {
         const invocation = Invocation.of(command, io);
         // The file may have changed after it was read, so a signal during the start is not dropped.
         let isReloadDue = false;
@@ -23,19 +28,21 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
           isReloadDue = true;
         };
         using _signal = onHangUp(() => reload());
-        const sources = await sourcesOf(config, io.env);
+        // The flag overrides the variable, as it does the file.
+        const env = join === undefined ? io.env : { ...io.env, RAFT_JOIN: undefined };
+        const sources = await sourcesOf(config, env, join && { join });
         const { dryRun } = invocation.options;
         // Loaded on demand, so that other commands start sooner.
         const { createMember } = await import('@raft/node/internal');
         const { node, guard, start } = await createMember(sources, {
           stateMachine: KvStateMachine.ownedByNode(),
           ...(!dryRun && { logTo: { write: io.note } }),
-          env: io.env,
+          env,
         });
         if (dryRun) {
           await node.stop();
           await guard.check();
-          await checkStoragePlace(await createStorage(sources, { env: io.env }));
+          await checkStoragePlace(await createStorage(sources, { env }));
           invocation.isDry(`start ${node.nodeId}`);
           return ExitCode.healthy;
         }

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { groupError, key, optionalKey, requiredKey } from '../schema/key.js';
-import { address, count, listeningPort, listOfObjects, port, text, word } from '../schema/value-type.js';
+import { address, count, list, listeningPort, listOfObjects, port, text, word } from '../schema/value-type.js';
 
 const id = word('1 to 128 letters, digits, dots, underscores or hyphens', /^[A-Za-z0-9._-]{1,128}$/);
 
@@ -19,7 +19,7 @@ export const nodeKeys = {
   node_id: requiredKey('The name of this node: unique in the cluster, and the same at every start.', id),
   cluster_id: key('The name of the cluster. Nodes of other clusters are rejected.', text(), 'default'),
   bind_addr: key(
-    "The address to listen on for other nodes; `0.0.0.0` is every IPv4 address, and `::` adds IPv6. If the node's own address is on loopback, that is the default. If `peers` and `advertise_addr` have only IPv6 addresses, the default is `::`.",
+    "The address to listen on for other nodes; `0.0.0.0` is every IPv4 address, and `::` adds IPv6. If the node's own address, or else all of `join`, is on loopback, that is the default. If `peers` and `advertise_addr` have only IPv6 addresses, the default is `::`.",
     address(),
     '0.0.0.0',
   ),
@@ -42,8 +42,13 @@ export const nodeKeys = {
   ),
   peers: key(
     'The initial members, including this node; the same list on every node. Later edits add or remove no member, but ' +
-      'their addresses are still used to reach members that have moved. Empty: wait to be added to an existing cluster.',
+      'their addresses are still used to reach members that have moved. Empty: `join` an existing cluster, or wait to be added to one.',
     listOfObjects('members', 'id, address and port', peer),
+    [],
+  ),
+  join: key(
+    'Addresses of members of a running cluster. A node with empty storage then never bootstraps a cluster, but asks to be added to that one. A node that has data ignores them.',
+    list(word('HOST:PORT, such as 10.0.0.1:7000 or [fd00::1]:7000', /^(?:\[[\w:.%]+\]|[\w.-]+):\d{1,5}$/)),
     [],
   ),
   bootstrap_expect: optionalKey(

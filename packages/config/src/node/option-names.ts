@@ -7,6 +7,7 @@ export const identityNames = {
   node_id: 'nodeId',
   cluster_id: 'clusterId',
   peers: 'peers',
+  join: 'join',
   bootstrap_expect: 'bootstrapExpect',
   app_url: 'appUrl',
   zone: 'zone',

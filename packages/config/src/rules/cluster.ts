@@ -1,5 +1,7 @@
+import { isLoopbackHost } from '@raft/core/extensions';
+import { ownEntry } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import { isWildcard } from '../values/address.js';
+import { hostIn, isUndialable, isWildcard } from '../values/address.js';
 import type { Rule } from './rule.js';
 
 type Discovery = ResolvedConfig['discovery'];
@@ -38,6 +40,23 @@ export const clusterRules: readonly Rule[] = [
     key: 'peers',
     must: 'contain this node, `node_id`, unless it is empty',
     holds: ({ peers, node_id }) => peers.length === 0 || peers.some(({ id }) => id === node_id),
+  },
+  {
+    key: 'join',
+    must: 'be left out unless `discovery.type` is static: the nodes of a registry join by themselves',
+    holds: ({ join, discovery }) => join.length === 0 || discovery.type === 'static',
+  },
+  {
+    key: 'join',
+    must: 'have no wildcard such as 0.0.0.0, and ports from 1 to 65535',
+    holds: ({ join }) => join.every((place) => !isUndialable(hostIn(place)) && isPort(Number(place.split(':').at(-1)))),
+  },
+  {
+    key: 'advertise_addr',
+    must: 'be set (in joinCluster, the option address) when `join` names another machine, and neither `peers` nor `bind_addr` has the address at which it can reach this node',
+    holds: (config) =>
+      config.join.every((place) => isLoopbackHost(hostIn(place))) ||
+      !isWildcard(config.advertise_addr ?? ownEntry(config)?.address ?? config.bind_addr),
   },
   {
     key: 'bootstrap_expect',
@@ -106,6 +125,8 @@ export const clusterRules: readonly Rule[] = [
     holds: ({ discovery }) => !discovery.leave_on_stop || discovery.remove_unlisted_after !== undefined,
   },
 ];
+
+const isPort = (port: number): boolean => port >= 1 && port <= 65_535;
 
 const allDiffer = (values: readonly string[]): boolean => new Set(values).size === values.length;
 

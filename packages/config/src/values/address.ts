@@ -7,3 +7,6 @@ export const isUndialable = (host: string): boolean => /^\[?[0:.]+\]?$|^\*$/.tes
 
 export const serverUrl = (host: string, port: number, usesTls: boolean): string =>
   `${usesTls ? 'https' : 'http'}://${isIP(host) === 6 ? `[${host}]` : host}:${port}`;
+
+/** The host of `HOST:PORT` or `[IPV6]:PORT`. */
+export const hostIn = (place: string): string => place.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

@@ -4,7 +4,7 @@
  */
 import type { Profile } from './profile.js';
 
-export const needsPeers = 'is one of several members, but this process has neither peers nor discovery';
+export const needsPeers = 'is one of several members, but this process has neither peers nor discovery nor join';
 
 export const isAlone = ({ ports }: Profile): boolean => !ports.includes('peers');
 

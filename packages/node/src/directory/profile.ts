@@ -20,7 +20,7 @@ export interface Profile {
   readonly neededMachines?: readonly string[] | undefined;
   /** Whether the configuration expects other members. */
   readonly hasPeers: boolean;
-  /** The address of each of `peers`, by id. */
+  /** The address of each of `peers`, and the option `address`, by id. */
   readonly addresses: Readonly<Record<string, string>>;
   readonly transport: string;
   readonly secretDigest: string | null;
@@ -40,11 +40,11 @@ const digestOf = (value: unknown): string =>
     .slice(0, 8);
 
 export function fingerprintOf(settings: MemberSettings): string {
-  const { id, peers, discovery, secret, adminPort, config, stateMachine, machines, zone } = settings;
+  const { id, peers, discovery, secret, adminPort, config, stateMachine, machines, zone, join, address } = settings;
   const variables = Object.entries(process.env).filter(([name]) => name.startsWith('RAFT_'));
   const given = [id, peers, discovery, secret, adminPort, config, stateMachine, machines, variables.sort()];
-  // Without a zone, the fingerprint equals the one that old directories have recorded.
-  return digestOf(zone === undefined ? given : [...given, zone]);
+  // Without these options, the fingerprint equals the one that old directories have recorded.
+  return digestOf([...given, ...[zone, join, address].filter((option) => option !== undefined)]);
 }
 
 export function profileOf(settings: MemberSettings, config: ResolvedConfig): Profile {
@@ -58,8 +58,15 @@ export function profileOf(settings: MemberSettings, config: ResolvedConfig): Pro
     module: settings.stateMachine === undefined ? null : moduleNameOf(settings.stateMachine),
     machines: settings.machines,
     hasPeers:
-      settings.hasOwn?.discovery === true || config.discovery.type !== 'static' || peers.some((peer) => peer.id !== id),
-    addresses: Object.fromEntries(peers.map((peer) => [peer.id, `${peer.address}:${peer.port}`])),
+      settings.hasOwn?.discovery === true ||
+      config.discovery.type !== 'static' ||
+      config.join.length > 0 ||
+      settings.address !== undefined ||
+      peers.some((peer) => peer.id !== id),
+    addresses: {
+      ...(settings.address !== undefined && { [id]: settings.address }),
+      ...Object.fromEntries(peers.map((peer) => [peer.id, `${peer.address}:${peer.port}`])),
+    },
     transport: transport.type,
     secretDigest: security.cluster_secret === undefined ? null : digestOf(security.cluster_secret.reveal()),
     hasTls: security.enable_tls,

@@ -13,6 +13,8 @@ import { type PeerAddress, RaftError } from '@raft/core';
 export interface MemberSettings {
   readonly id?: string | undefined;
   readonly peers?: string | readonly (string | PeerAddress)[] | undefined;
+  readonly join?: string | readonly string[] | undefined;
+  readonly address?: string | undefined;
   readonly discovery?: Config['discovery'] | undefined;
   readonly bootstrapExpect?: number | undefined;
   readonly zone?: string | undefined;
@@ -43,14 +45,16 @@ const briefLockWait: Partial<Config> = { storage: { postgres: { lock_timeout: br
 
 /** Translates the settings into configuration sources. A later source overrides an earlier one. */
 export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
-  const { id, peers } = settings;
+  const { id, peers, address } = settings;
   const sources = givenSources(settings);
   const { config: read } = await loadConfig(sources, { requireConfig: true, ...loadOptionsOf(settings) });
   const { node_id } = read;
   if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait);
   if (
     peers === undefined &&
+    address === undefined &&
     read.peers.length === 0 &&
+    read.join.length === 0 &&
     read.discovery.type === 'static' &&
     !settings.hasOwn?.discovery
   ) {
@@ -84,11 +88,14 @@ export async function storageOf(settings: MemberSettings): Promise<ConfiguredSto
 const loadOptionsOf = ({ hasOwn }: MemberSettings): LoadOptions => ({ hasOwnDiscovery: hasOwn?.discovery === true });
 
 function baseOf(settings: MemberSettings): Config {
-  const { id = loneId, peers, discovery, bootstrapExpect, zone, dir, secret, adminPort, hasLogger } = settings;
+  const { id = loneId, peers, join, address, discovery, bootstrapExpect } = settings;
+  const { zone, dir, secret, adminPort, hasLogger } = settings;
   return {
     node_id: id,
-    // The cast is safe: the configuration also accepts peers as strings, although its type does not say so.
+    // The casts are safe: the configuration also accepts these as strings, although its type does not say so.
     ...(peers !== undefined && { peers: peers as PeerAddress[] }),
+    ...(join !== undefined && { join: join as string[] }),
+    ...(address !== undefined && { advertise_addr: address, bind_port: Number(address.split(':').at(-1)) }),
     ...(discovery !== undefined && { discovery }),
     ...(bootstrapExpect !== undefined && !settings.hasOwn?.discovery && { bootstrap_expect: bootstrapExpect }),
     ...(zone !== undefined && { zone }),
@@ -108,6 +115,6 @@ function baseOf(settings: MemberSettings): Config {
  */
 function idWithoutPeers(): RaftError {
   const message =
-    'id is set, but neither peers nor discovery is. Set one of them; for a cluster of one, leave out id too';
+    'id is set, but neither peers nor discovery is. Set one of them, or join; for a cluster of one, leave out id too';
   return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems: ['peers is missing'] } });
 }
