@@ -13,6 +13,7 @@ export class Machine {
   /** A hash of all results and digests so far. */
   chain = 0;
   restores = 0;
+  concurrentSnapshot = true;
   versionOf = this.map.versionOf.bind(this.map);
   query = this.map.query.bind(this.map);
   openWatch = this.map.openWatch.bind(this.map);

@@ -19,6 +19,13 @@ describe('a request', () => {
     expect(sent[0][1].headers.Authorization).toBe('Bearer secret');
   });
 
+  it('is not sent if JSON would change its command or query', async () => {
+    const { client, sent } = clientOf(() => Response.json({ index: 1 }));
+    await expect(client.apply({ type: 'tag', payload: new Set() })).rejects.toThrow('command.payload is a Set');
+    await expect(client.read({ at: new Date(0) })).rejects.toThrow('query.at is a Date');
+    expect(sent).toEqual([]);
+  });
+
   it('has only the fields that are set, which older nodes need', async () => {
     const { client, sent } = clientOf(() => Response.json({ index: 1 }));
     await client.promoteNode('n2', { wait: false, dryRun: false });

@@ -22,7 +22,7 @@ const stateMachine = {
 };
 
 async function start(reword = forOperators) {
-  const { node, server } = await startServer({ reword }, stateMachine);
+  const { node, server } = await startServer({ reword }, { ...stateMachine });
   const get = async (path) => (await fetch(server.url + path)).text();
   return { node, url: server.url, get, run: (...args) => raft([...args, '--endpoint', server.url]) };
 }

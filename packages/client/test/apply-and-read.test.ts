@@ -22,6 +22,8 @@ it('gives the errors that a node gives, and goes on', async () => {
   const calls: ((target: Target) => Promise<unknown>)[] = [
     (target) => target.apply('x'.repeat(2_000)),
     (target) => target.apply({ tags: new Set() }),
+    (target) => target.apply({ at: new Date(0) }),
+    (target) => target.apply([Buffer.from('a')]),
     (target) => target.apply(undefined),
     (target) => target.apply(1, { term: 99 }),
     (target) => target.apply(1, { timeoutMs: 0 }),
@@ -45,6 +47,22 @@ it('gives the errors that a node gives, and goes on', async () => {
     { value: { value: 301 } },
   ]);
   await expect(remote.read('map')).rejects.toThrow('result.nested is a Map');
+});
+
+it('says that a command was applied if JSON would change its result, and sends it only once', async () => {
+  await using cluster = await Cluster.start(1);
+  const remote = await cluster.connect();
+  const { journal } = cluster.leader;
+  const apply = journal.apply.bind(journal);
+  journal.apply = (entry) => (apply(entry) === 2 ? ({ seats: new Set() } as never) : 0);
+  const reason = { indeterminate: true, message: expect.stringMatching(/was applied.*result\.seats is a Set/) };
+  expect(await remote.applyMany([1, 2, 3])).toMatchObject([
+    { value: { value: 0 } },
+    { reason },
+    { value: { value: 0 } },
+  ]);
+  expect(journal.commands).toEqual([1, 2, 3]);
+  await expect(remote.read({ at: new Date(0) })).rejects.toThrow('query.at is a Date');
 });
 
 it('works after more invalid commands than can open a session', async () => {

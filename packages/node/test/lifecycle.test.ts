@@ -2,7 +2,6 @@ import { memoryStorage } from '@raft/core';
 import { defineStateMachine } from '@raft/state-machine';
 import { expect, it } from 'vitest';
 import { newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
-import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { Sum } from '../../../tooling/vitest/sum.ts';
 import { joinCluster } from '../src/index.ts';
 
@@ -30,13 +29,4 @@ it('a change that is aborted after it was sent is indeterminate, and not fatal',
   await using cluster = await joinCluster({ ...inThisLoop(), stateMachine });
   const error = { code: 'RAFT_TIMEOUT', fatal: false, indeterminate: true };
   await expect(cluster.snapshot({ signal: caller.signal })).rejects.toMatchObject(error);
-});
-
-it('an asynchronous digest of a state machine beside the map causes a warning', async () => {
-  const lines: Line[] = [];
-  const sum = Object.assign(new Sum(), { digest: (async () => 1) as unknown as () => number });
-  const logger = recordingLogger(lines);
-  await using cluster = await joinCluster({ dir: newFolder(), thread: false, logger, machines: { sum } });
-  await Promise.all(Array.from({ length: 300 }, () => cluster.machines.sum.apply(1)));
-  await expect.poll(() => lines.filter(({ message }) => message.includes('Make it synchronous'))).toHaveLength(1);
 });

@@ -14,9 +14,13 @@ const stateMachine = {
 
 it('the commands that a node replays are not counted again', async () => {
   const peers = [{ id: 'a', address: 'memory', port: 1 }];
-  const options = { nodeId: 'a', peers, clock, stateMachine, storage: memoryStorage() };
+  const options = { nodeId: 'a', peers, clock, storage: memoryStorage() };
   const make = () =>
-    new RaftNode({ ...options, transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }) });
+    new RaftNode({
+      ...options,
+      stateMachine: { ...stateMachine },
+      transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+    });
   const before = make();
   await before.start();
   for (const command of ['good', 'bad', 'good', 'good']) await before.apply(command).catch(() => {});

@@ -17,7 +17,7 @@ function clusterOf(...ids: readonly string[]): { path(id: string): string; make(
     make(id) {
       const transport = memoryTransport({ network, port: ids.indexOf(id) + 1 });
       const storage = sqliteStorage({ path: path(id) });
-      const node = new RaftNode({ nodeId: id, peers, stateMachine: machine, storage, transport });
+      const node = new RaftNode({ nodeId: id, peers, stateMachine: { ...machine }, storage, transport });
       onTestFinished(() => node.stop({ graceful: false }));
       return node;
     },
@@ -44,7 +44,7 @@ it.each([
     const node = cluster.make('a');
     await node.start();
     await node.apply({});
-    await node.stop();
+    await node.stop({ graceful: false });
     damage(cluster.path('a'), key);
     const message = `^SQLite storage ${cluster.path('a')}: the record '${record}.*' is corrupt.*restore a backup`;
     await expect(cluster.make('a').start()).rejects.toMatchObject({

@@ -60,7 +60,7 @@ async function start() {
   const node = new RaftNode({
     nodeId: 'a',
     peers: [{ id: 'a', address: 'memory', port: 1 }],
-    stateMachine,
+    stateMachine: { ...stateMachine },
     codec: rawCodec,
     storage: /** @type {(typeof stores)[string]} */ (stores[part])(place),
     transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),

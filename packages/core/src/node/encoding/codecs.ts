@@ -112,13 +112,18 @@ const byCommandCodec = Uint8Array.of(0);
  * encode a result to the same bytes. So a value that JSON would change is encoded all the same, and `lossOf` only tells
  * its caller.
  */
-export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefined): ResultCodec<R> {
+export function resultCodecOf<R>(
+  codec: Codec<unknown>,
+  given: Codec<R> | undefined,
+  isApplications = true,
+): ResultCodec<R> {
   if (given !== undefined) {
     if (given?.encode !== encodeJson) return given;
     return { ...given, encode: encodeUnchecked, lossOf: sharesMemory(given) ? undefined : resultLossOf };
   }
   return {
-    lossOf: codec.encodesAnyValue === true ? undefined : resultLossOf,
+    // The map's own results are always JSON.
+    lossOf: isApplications && codec.encodesAnyValue !== true ? resultLossOf : undefined,
     isJson: codec.encodesAnyValue !== true,
     encode: (result) =>
       codec.encodesAnyValue === true ? Buffer.concat([byCommandCodec, codec.encode(result)]) : encodeUnchecked(result),
