@@ -147,6 +147,7 @@ export class JoinTargets {
       const replace = `if '${replica.id}' is a member at another address, correct the id, or run replaceNode('${replica.id}') with the new address`;
       return `is ${id}, which has not answered: it must be able to reach this node at ${placeText(address())}; ${replace}`;
     }
+    if (report.held !== null) return `is ${id}, which was ${report.held.kind}, and has no cluster yet`;
     if (report.origin === '')
       return `is ${id}, which belongs to no cluster yet: the first member needs peers, and no join`;
     if (this.#origin !== null && report.origin !== this.#origin) {

@@ -31,8 +31,8 @@ interface Obstacle {
 }
 
 /** Whether the report comes from a member of a cluster that still counts on this node. It may lack a leader for that reason. */
-function dialsThis(report: PeerReport | null): boolean {
-  return report !== null && report.origin !== '' && report.held === null && report.dials !== null;
+function dialsThis({ origin, dials }: PeerReport): boolean {
+  return origin !== '' && dials !== null;
 }
 
 /**
@@ -45,7 +45,7 @@ export class RestoredStart {
   private readonly since: number;
   /** Why the cluster has not started, in words for `why()`. */
   private obstacle: Obstacle = { reason: 'is checking whether its peers were restored too', isConflict: false };
-  private logged = '';
+  private readonly logged = new Set<string>();
   /** An operator has called `addNode` on this node, which chooses it as the one that starts the cluster. */
   private isChosen = false;
   private hasSeenCluster = false;
@@ -105,8 +105,8 @@ export class RestoredStart {
     }
     this.obstacle = obstacle;
     const isOverdue = now - this.since > 5 * this.parts.options.electionTimeoutMaxMs;
-    if (obstacle.reason === this.logged || !(obstacle.isConflict || isOverdue)) return;
-    this.logged = obstacle.reason;
+    if (this.logged.has(obstacle.reason) || !(obstacle.isConflict || isOverdue)) return;
+    this.logged.add(obstacle.reason);
     this.parts.logger[obstacle.isConflict ? 'error' : 'warn']({}, `this node ${this.why}`);
   }
 
@@ -150,9 +150,11 @@ export class RestoredStart {
         isConflict: true,
       };
     }
-    const running = known.filter(
-      (id) => reportOf(id)?.leader != null || (!peers.includes(id) && dialsThis(reportOf(id))),
-    );
+    // A restored node that is joining knows a leader before it has that cluster.
+    const running = known.filter((id) => {
+      const report = reportOf(id);
+      return report?.held === null && (report.leader !== null || (!peers.includes(id) && dialsThis(report)));
+    });
     if (running.length > 0 && !this.isChosen) {
       const next = `to join it, move this node's data directory aside and run replaceNode('${replica.id}') there; to replace it, first ${backupAdvice('its leader')}, then stop its nodes`;
       return {

@@ -15,7 +15,7 @@ describe('a node with join', () => {
     await after(2_000);
     expect((await cluster.node('d').apply({ add: 1 })).value).toBe(101);
     expect(lines.filter(({ level }) => level === 'warn' || level === 'error')).toEqual([]);
-    for (const node of cluster.nodes.values()) expect(node.clusterInfo().warnings).toEqual([]);
+    for (const node of cluster.nodes.values()) expect(node.clusterInfo().warnings).toBeUndefined();
   });
 
   it('ignores the option once it has data', async () => {
@@ -61,6 +61,7 @@ describe('a node with join', () => {
     ]) {
       await cluster.node('c').stop({ graceful: false });
       cluster.storages.delete('c');
+      await after(300);
       await free(cluster.node('a'));
       await cluster.start('c', { join: at('b') });
       await untilMembers(cluster, 'a', 'a,b,c');

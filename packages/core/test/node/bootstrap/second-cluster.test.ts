@@ -112,6 +112,23 @@ describe('after a restore on every member', () => {
   });
 });
 
+it('a restored node does not take one that is still joining for another cluster', async () => {
+  await using cluster = await restored('bc', 'a', (id) => ({ alone: id === 'a' }));
+  await listening(cluster, 'a');
+  // It hears from its leader, and never gets the configuration.
+  const inner = onPort(cluster, addressOf('c'));
+  const start = (context) =>
+    inner.start({
+      ...context,
+      onMessage: (from, message) => /^(append|snapshot)/.test(message.type) || context.onMessage(from, message),
+    });
+  const c = await cluster.start('c', { join: at('a'), transport: { ...inner, start } });
+  const b = await listening(cluster, 'b', { join: at('c') });
+  await after(2_000);
+  expect(c.leader).toBe('a');
+  expect(b.why()).toContain('is c, which was restored, and has no cluster yet');
+});
+
 it('the backup of a lone member starts without peers', async () => {
   await using cluster = await restored('');
   expect((await (await listening(cluster, 'a')).apply({ add: 1 })).value).toBe(101);
