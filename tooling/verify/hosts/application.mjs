@@ -71,6 +71,7 @@ const methods = {
   write,
   leader: () => cluster().leader,
   term: () => cluster().term,
+  configuration: async () => (await cluster().configuration()).configuration,
   /** The keys of all writes that have their value. */
   async written() {
     const keys = [];

@@ -1,6 +1,7 @@
 import { addresses } from './addresses.mjs';
 import { diagnosis } from './diagnosis.mjs';
 import { failovers } from './failovers.mjs';
+import { growth } from './growth.mjs';
 import { links } from './links.mjs';
 import { lookUps } from './look-ups.mjs';
 import { secrets } from './secrets.mjs';
@@ -14,4 +15,4 @@ import { secrets } from './secrets.mjs';
  */
 
 /** @type {Record<string, Situation>} */
-export const situations = { ...lookUps, ...addresses, ...links, ...failovers, ...diagnosis, ...secrets };
+export const situations = { ...lookUps, ...addresses, ...links, ...failovers, ...diagnosis, ...secrets, ...growth };
