@@ -2,9 +2,9 @@ import { type Logger, silentLogger } from '../contracts/logger.js';
 
 /**
  * Logs a mistake in the user's own code. A node is silent without a logger, so the message then becomes a process
- * warning of the given `type`.
+ * warning.
  */
-export function warnUser(logger: Logger, message: string, type = 'RaftStateMachineWarning'): void {
-  if (logger === silentLogger) process.emitWarning(message, type);
+export function warnUser(logger: Logger, message: string): void {
+  if (logger === silentLogger) process.emitWarning(message, 'RaftStateMachineWarning');
   else logger.warn({}, message);
 }
