@@ -106,6 +106,9 @@ export class Autopilot {
 
   /** If the change is rejected, for example during another one, the next poll retries it. */
   private async change(plan: Plan, isDue: () => boolean, peer: string, what: string): Promise<void> {
-    if (await this.parts.automaticChanges.attempt(plan, isDue)) this.parts.logger.info({ peer }, `a member ${what}`);
+    if (!(await this.parts.automaticChanges.attempt(plan, isDue))) return;
+    // The member may be a learner again before the next poll, with other storage.
+    this.healthySince.delete(peer);
+    this.parts.logger.info({ peer }, `a member ${what}`);
   }
 }

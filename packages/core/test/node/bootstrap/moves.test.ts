@@ -195,6 +195,17 @@ it('a learner that the moved voters do not list is named by the leader, and retu
   await sites.expectUnharmed();
 });
 
+it('a member is replaced a moment after its promotion', async () => {
+  await using sites = await Sites.form();
+  const { node } = sites.members.a!;
+  const d = await sites.start('live', 'd', { join: 'a.live:7000' });
+  await until(() => node.configuration().configuration.voters.includes('d'));
+  await after(20);
+  await sites.stop(d);
+  await Promise.all([node.replaceNode('d'), after(1_500).then(() => sites.start('live', 'd', {}))]);
+  await sites.expectUnharmed();
+});
+
 it('a member is replaced at a new address, and peers are not corrected', async () => {
   await using sites = await Sites.form();
   await sites.stop(sites.members.b!);

@@ -1,5 +1,5 @@
-import type { Message, Transport, TransportContext } from '../../../src/index.js';
-import { clock } from './clock.js';
+import { type Message, RaftError, type Transport, type TransportContext } from '../../../src/index.js';
+import { after, clock } from './clock.js';
 
 export const port = 7000;
 
@@ -62,6 +62,15 @@ class Endpoint implements Transport {
 
   removePeer(id: string): void {
     this.dials.delete(id);
+  }
+
+  async identify({ address }: { address: string }): Promise<string> {
+    const { network, host } = this;
+    const isCut = network.isCut(host, address);
+    await after(isCut ? timedOutMs : 2 * network.delayMs(host, address));
+    const id = isCut ? undefined : network.listeners.get(address)?.id;
+    if (id === undefined) throw new RaftError('RAFT_CONNECTION_FAILED', isCut ? 'timed out' : 'refused');
+    return id;
   }
 
   send(to: string, message: Message): void {
