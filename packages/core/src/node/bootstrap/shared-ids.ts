@@ -44,7 +44,7 @@ interface Process {
   elsewhere: Place | null;
 }
 
-export interface SharedIdsParts extends Pick<NodeContext, 'clock' | 'logger'> {
+export interface SharedIdsParts extends Pick<NodeContext, 'clock' | 'logger' | 'options'> {
   readonly members: Pick<AddressBook, 'dialled'>;
 }
 
@@ -153,7 +153,9 @@ export class SharedIds {
    * about to follow a move, so the member gets only the time of a restart to return.
    */
   #wasIgnored({ ignoredSince }: Process, now: number): boolean {
-    const longestMoveMs = now - this.#startedAt < replaceAfterMs ? movingMs : recentMs;
+    // The members notice the loss, wait for the stated address, and dial it, each within an election timeout.
+    const slowMoveMs = 3 * this.#parts.options.electionTimeoutMaxMs;
+    const longestMoveMs = now - this.#startedAt < replaceAfterMs ? movingMs : Math.max(movingMs, slowMoveMs);
     return this.#startedAt - ignoredSince > longestMoveMs;
   }
 

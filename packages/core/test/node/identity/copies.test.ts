@@ -54,6 +54,9 @@ describe("a clone in the original's registry", () => {
   async function cloned(ids: string) {
     const settings = { registry: new MemoryRegistry(), bootstrapExpect: 3 };
     const sites = await Sites.form('abc', settings);
+    // A clone renews its registration, which its original has removed on stopping.
+    const remove = settings.registry.remove.bind(settings.registry);
+    settings.registry.remove = (id) => (ids.includes(id) ? settings.registry.put(at('copy', id)) : remove(id));
     return { sites, settings, copies: await Promise.all([...ids].map((id) => sites.copy(id, settings))) };
   }
 
@@ -68,7 +71,7 @@ describe("a clone in the original's registry", () => {
   it('does not take over while the others restart before its original', async () => {
     const { sites } = await cloned('a');
     await using _ = sites;
-    await after(20_000);
+    await after(10_000);
     await sites.stop(...Object.values(sites.members));
     await Promise.all([sites.restart('b'), sites.restart('c')]);
     await after(90_000);
