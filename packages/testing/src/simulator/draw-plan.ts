@@ -36,7 +36,8 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const left = wanted.filter((name) => !excluded.includes(name) && overrides.without?.includes(name) !== true);
   // With `autoRejoin`, the cluster would race the simulated operator to replace a harmed member.
   const mayLeave = left.includes('membership') && !left.some((name) => harms.includes(name));
-  const on = left.filter((name) => name !== 'leavers' || mayLeave);
+  const mayJoin = left.includes('membership') && !(mayLeave && left.includes('leavers'));
+  const on = left.filter((name) => (name !== 'leavers' || mayLeave) && (name !== 'joins' || mayJoin));
   const workload = rng.stream('workload');
   const clients = workload.int(2, 6);
   const sessions = rng.stream('sessions');

@@ -44,6 +44,7 @@ export class SimulatedHost implements Host {
   copy: DiskCopy | null = null;
   held = false;
   forgetsPeers = false;
+  joins = false;
   isFormerMember = false;
   /** The durable logs from before each storage fault. */
   private witnesses: LogImage[] = [];
@@ -210,11 +211,12 @@ export class SimulatedHost implements Host {
   }
 
   /** The node's bootstrap options. */
-  private founding(run: SimulatedProcess): Pick<RaftNodeOptions, 'peers' | 'discovery' | 'bootstrapExpect'> {
+  private founding(run: SimulatedProcess): Pick<RaftNodeOptions, 'peers' | 'join' | 'discovery' | 'bootstrapExpect'> {
     const { options, hosts, plan } = this.world;
     if (options.discovery !== undefined) {
       return { discovery: options.discovery(this, run), bootstrapExpect: plan.nodes };
     }
+    if (this.joins) return { join: hosts.map(({ address: { address, port } }) => `${address}:${port}`) };
     const isTold = this.isFounder && !this.forgetsPeers;
     return { peers: isTold ? hosts.filter((host) => host.isFounder).map((host) => host.address) : [] };
   }

@@ -75,6 +75,8 @@ export interface Host {
   held: boolean;
   /** A replacement for a wiped host, configured without peers. */
   forgetsPeers: boolean;
+  /** It is started with the option `join`, and no peers. */
+  joins: boolean;
   /** It has the storage of a member of the lost cluster that this one was recovered from. */
   isFormerMember: boolean;
   wasHarmed: boolean;
@@ -174,6 +176,8 @@ export interface Network {
   readonly archive: Archive;
   listen(endpoint: Endpoint): void;
   send(from: Endpoint, to: string, message: Message): void;
+  /** The id of the node that listens at an address; null if there is none, or if its link is cut. */
+  idAt(from: Host, place: Pick<PeerAddress, 'address' | 'port'>): string | null;
   closed(host: Host): void;
   /** Redelivers an old message. */
   replay(): void;

@@ -20,11 +20,13 @@ export class Operator {
     this.on('remove', () => this.add());
   }
 
-  /** Empties the machine, starts it and adds it. */
+  /** Empties the machine, and starts it. It joins by itself, or is added. */
   add(): void {
-    this.host.replaced();
-    this.host.start();
-    this.on('add', () => {});
+    const { host } = this;
+    host.joins = host.world.plan.faults.includes('joins') && !staysLearner(host) && this.rng.chance(0.5);
+    host.replaced();
+    host.start();
+    if (!host.joins) this.on('add', () => {});
   }
 
   private on(step: 'remove' | 'add', then: () => void): void {

@@ -4,7 +4,7 @@ import { backups } from './backups.js';
 import { diskErrors, hangs, outOfOrderDisks, slowDisks, throttledDisks } from './disk.js';
 import { contextOf, type FaultKind } from './kind.js';
 import { bursts, companions, handovers, strandings } from './load.js';
-import { leavers, membership, transfers } from './membership.js';
+import { joins, leavers, membership, transfers } from './membership.js';
 import {
   corruption,
   delays,
@@ -86,6 +86,7 @@ export const laterKinds: readonly FaultKind[] = [
   leavers,
   checkpoints,
   lostMinority,
+  joins,
 ];
 
 /** Starts the kinds that the plan has. */

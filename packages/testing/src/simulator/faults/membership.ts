@@ -44,6 +44,22 @@ export const leavers: FaultKind = {
   },
 };
 
+/** Empty machines ask to be added, with the option `join`. It needs the kind `membership`, and no registry. */
+export const joins: FaultKind = {
+  name: 'joins',
+  chance: 0.5,
+  start({ world, rng, every }) {
+    every(rng.scaled(2_000, 60_000), () => {
+      const host = rng.pick(world.hosts);
+      const hasCluster = host.isUp ? inspect(host.run!.node)!.replica.log.lastIndex > 0 : true;
+      if (hasCluster || host.isFounder || staysLearner(host) || host.joins) return;
+      host.joins = true;
+      host.crash('to be started with join');
+      host.startLater(rng.scaled(20, 2_000));
+    });
+  },
+};
+
 /** Repeated leadership transfers. */
 export const transfers: FaultKind = {
   name: 'transfers',

@@ -64,7 +64,7 @@ export async function runFormation(seed: number, options: FormationOptions): Pro
     ...settings,
     discovery: (host, run) => registry.discovery(host, run),
   });
-  const registry = new Registry(world);
+  const registry: Registry = new Registry(world);
   const clients = objects.workload(world);
   const acceptances = new Acceptances(world.hosts);
   let formedEarly = false;

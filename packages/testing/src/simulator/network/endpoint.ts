@@ -36,6 +36,17 @@ export class SimulatedEndpoint implements Endpoint {
     host.crashPoint('afterSend');
   }
 
+  identify(place: Pick<PeerAddress, 'address' | 'port'>): Promise<string> {
+    const { network, host, run } = this;
+    return new Promise((resolve, reject) => {
+      host.post(run, 2 * network.behaviour.minDelayMs, () => {
+        const id = network.idAt(host, place);
+        if (id === null) reject(new Error('nobody answers there'));
+        else resolve(id);
+      });
+    });
+  }
+
   addressOf(peerId: string): PeerAddress | null {
     return this.peers.get(peerId) ?? this.heard.get(peerId) ?? null;
   }

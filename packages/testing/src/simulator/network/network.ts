@@ -1,4 +1,4 @@
-import type { Message, Sender } from '@raft/core';
+import type { Message, PeerAddress, Sender } from '@raft/core';
 import type { Lane } from '@raft/core/internal';
 import type { Endpoint, Host, Network, World } from '../model.js';
 import { Archive, isReplayable } from './archive.js';
@@ -91,6 +91,11 @@ export class SimulatedNetwork implements Network {
       world.coverage.duplicated++;
       world.schedule(at - world.now + rng.exponential(behaviour.meanDelayMs * 3), arrive);
     }
+  }
+
+  idAt(from: Host, { address, port }: Pick<PeerAddress, 'address' | 'port'>): string | null {
+    const id = this.listening.get(`${address}:${port}`)?.host.id;
+    return id === undefined || this.link(from.id, id).cuts > 0 ? null : id;
   }
 
   replay(): void {

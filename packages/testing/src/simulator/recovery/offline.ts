@@ -22,7 +22,7 @@ export function* restore(host: Host, { bytes, index }: Backup): Generator<void, 
   yield* untilDone(host, async (storage, clock) => {
     // The attempt before the power cut may have been complete.
     if (await world.engine.RaftNode.hasState(storage)) return;
-    const result = await world.engine.RaftNode.restore(pieces(), storage, { ...options, clock });
+    const result = await world.engine.RaftNode.restore(pieces(), storage, { ...options, clock, alone: true });
     if (result.index !== index) {
       world.violate('recovery reports', `the backup at ${index} is restored at ${result.index}`);
     }

@@ -16,7 +16,9 @@ const safetyMs = 30_000;
  */
 export function successorOf(old: World, remains: Remains): World {
   // The operator alone changes the membership, and until the cluster has grown it cannot lose any storage.
-  const faults = old.plan.faults.filter((name) => !['membership', 'leavers', 'deploys', ...harms].includes(name));
+  const faults = old.plan.faults.filter(
+    (name) => !['membership', 'leavers', 'joins', 'deploys', ...harms].includes(name),
+  );
   const tuningOf = (node: number) => ({ ...old.plan.tuningOf(node), deadServerCleanup: false });
   const plan = { ...old.plan, faults, safetyMs, tuningOf, beyondBudget: false };
   const world = new SimulatedWorld(old.seed, plan, old.options, old);
