@@ -1,7 +1,7 @@
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import type { RaftLog } from '../log/raft-log.js';
 import { replayEnd, replayKey } from './keys.js';
-import { decodeRecord, frame, isCorruption } from './record.js';
+import { decodeRecord, isCorruption, setRecord } from './record.js';
 
 const pageRecords = 1_000;
 
@@ -16,49 +16,15 @@ export interface ReplayRecord {
   readonly digests?: Readonly<Record<string, string>>;
 }
 
-/** A `ReplayRecord` before it is written. `outcomes` has the index and the outcome of each entry in turn. */
+/** A `ReplayRecord` before it is written. `outcomes` has each entry's index and outcome in turn, which spares an array per command. */
 export interface FlatReplayRecord extends Omit<ReplayRecord, 'outcomes'> {
   readonly outcomes: readonly number[];
 }
 
-/** The most bytes of one outcome's JSON: a safe integer, a signed 32-bit number, and four marks. */
-const maxOutcomeBytes = 16 + 11 + 4;
-const open = 0x5b;
-const close = 0x5d;
-const comma = 0x2c;
-const minus = 0x2d;
-const zero = 0x30;
-
-/** Writes the JSON of a `ReplayRecord`. An array and a string for each command would slow down a busy node. */
-export function setReplayRecord({ outcomes, ...rest }: FlatReplayRecord): BatchOp {
-  const head = `${JSON.stringify(rest).slice(0, -1)},"outcomes":[`;
-  const json = Buffer.allocUnsafe(Buffer.byteLength(head) + (outcomes.length / 2) * maxOutcomeBytes + 2);
-  let at = json.write(head);
-  for (let i = 0; i < outcomes.length; i += 2) {
-    if (i > 0) json[at++] = comma;
-    json[at++] = open;
-    at = writeInteger(json, at, outcomes[i]!);
-    json[at++] = comma;
-    at = writeInteger(json, at, outcomes[i + 1]!);
-    json[at++] = close;
-  }
-  at += json.write(']}', at);
-  return { type: 'set', key: replayKey(rest.index), value: frame(json.subarray(0, at)) };
-}
-
-/** Returns the position after the number. */
-function writeInteger(json: Buffer, at: number, value: number): number {
-  let start = at;
-  if (value < 0) json[start++] = minus;
-  let rest = Math.abs(value);
-  let end = start + 1;
-  for (let limit = 10; limit <= rest; limit *= 10) end++;
-  for (let i = end - 1; i >= start; i--) {
-    const tens = Math.floor(rest / 10);
-    json[i] = zero + (rest - 10 * tens);
-    rest = tens;
-  }
-  return end;
+export function setReplayRecord({ outcomes: flat, ...rest }: FlatReplayRecord): BatchOp {
+  const outcomes: [number, number][] = [];
+  for (let i = 0; i < flat.length; i += 2) outcomes.push([flat[i]!, flat[i + 1]!]);
+  return setRecord(replayKey(rest.index), { ...rest, outcomes } satisfies ReplayRecord);
 }
 
 /** Removes the records up to `index`, or all of them. */
