@@ -29,7 +29,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/apply/machine-runner.ts': ['onWake', 'decode()'],
   'core/src/node/apply/machine-errors.ts': ['X()', 'snapshot()'],
   'core/src/node/apply/instance-guard.ts': ['restore()'],
-  'core/src/node/apply/machine-values.ts': ['validate()', 'onWake()'],
+  'core/src/node/config/machine-values.ts': ['validate()', 'onWake()'],
   'core/src/node/monitoring/quota.ts': ['quotaUsage()'],
   'core/src/node/config/machine-methods.ts': [
     'nextWakeTime',

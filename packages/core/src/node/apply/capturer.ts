@@ -7,9 +7,9 @@ import type { Sessions } from '../../sessions/sessions.js';
 import { chunksOf } from '../../util/chunks.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
+import { hasConcurrentSnapshot } from '../config/machine-values.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { SnapshotMethodError } from './machine-errors.js';
-import { hasConcurrentSnapshot } from './machine-values.js';
 
 /**
  * How long a restore waits for the state machine's snapshot streams to close. Without a limit, a stream that hangs

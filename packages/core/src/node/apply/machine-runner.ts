@@ -11,6 +11,7 @@ import { having, isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
+import { checkDigest, digestOf, wakeTimeOf } from '../config/machine-values.js';
 import type { NodeOptions } from '../context/context.js';
 import { Outcomes } from '../divergence/outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from '../divergence/own-calls.js';
@@ -21,7 +22,6 @@ import { type SlowCalls, slowCallMs } from '../telemetry/slow-calls.js';
 import { diskAdvice } from './disk-advice.js';
 import { InstanceGuard, isInstanceMistake } from './instance-guard.js';
 import { describeFailure, type MethodCall, methodFailure } from './machine-errors.js';
-import { checkDigest, digestOf, wakeTimeOf } from './machine-values.js';
 
 /** What runs for an entry: a method of the state machine, or `decode` of its codec. */
 type EntryMethod = MethodCall['method'] | 'decode';

@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 import { isMethod } from '../../util/optional-methods.js';
-import { digestOf } from '../apply/machine-values.js';
+import { digestOf } from '../config/machine-values.js';
 import type { StateHash } from '../loop/peer-payloads.js';
 
 /** All members hash their state every this many entries. */
