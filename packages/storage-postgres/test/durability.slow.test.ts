@@ -93,7 +93,8 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
       await node.healthCheck();
       await vi.waitUntil(() => !proxy.isArmed, { timeout: 60_000 });
       await node.apply('after');
-      await node.stop();
+      // A graceful stop would take a snapshot, which would hide a gap in the log.
+      await node.stop({ graceful: false });
       const applied: string[] = [];
       await using restarted = newNode(applied);
       await restarted.start();
