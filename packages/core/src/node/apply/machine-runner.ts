@@ -13,7 +13,7 @@ import { checkApplicationVersion, checkPartVersions } from '../config/applicatio
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import { checkDigest, digestOf, wakeTimeOf } from '../config/machine-values.js';
 import type { NodeOptions } from '../context/context.js';
-import { Outcomes } from '../divergence/outcomes.js';
+import { Outcomes, sortedOutcomeOf } from '../divergence/outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from '../divergence/own-calls.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
@@ -73,7 +73,13 @@ export class MachineRunner<C, R> {
   private lastCall: OwnCall | undefined;
   /** The call of the last command, and what `takeCall` returns. Both are reused, so that a command allocates neither. */
   private readonly commandCall: Mutable<OwnCall> = { part: wholeMachine, kind: 'command', type: undefined };
-  private readonly taken: Mutable<CallOutcome> = { ...this.commandCall, rejection: undefined, outcome: 0 };
+  private readonly taken: Mutable<CallOutcome> = {
+    ...this.commandCall,
+    rejection: undefined,
+    outcome: 0,
+    sortedOutcome: 0,
+  };
+  private lastResult: unknown;
   private lastRejection: CommandRejected | undefined;
   /** The command that is being applied, in case it turns out to be slow. */
   private command: unknown;
@@ -93,13 +99,14 @@ export class MachineRunner<C, R> {
 
   /**
    * What the application's code did with the entry that was just applied; undefined if it was not called. The next call
-   * overwrites the result.
+   * overwrites the result. `sorts` asks for `sortedOutcome`.
    */
-  takeCall(index: number): CallOutcome | undefined {
-    const { lastRejection: rejection } = this;
+  takeCall(index: number, sorts: boolean): CallOutcome | undefined {
+    const { lastRejection: rejection, lastResult: result } = this;
     const call = this.lastCall ?? this.options.hooks.parts?.takeCall?.();
     this.lastCall = undefined;
     this.lastRejection = undefined;
+    this.lastResult = undefined;
     if (call === undefined) return undefined;
     const { taken } = this;
     const { checksum } = call;
@@ -109,6 +116,7 @@ export class MachineRunner<C, R> {
     taken.type = call.type;
     taken.rejection = rejection;
     taken.outcome = rejection === undefined ? succeeded : rejectedOutcome;
+    taken.sortedOutcome = sorts && typeof result === 'object' ? sortedOutcomeOf(result) : taken.outcome;
     return taken;
   }
 
@@ -322,6 +330,7 @@ export class MachineRunner<C, R> {
 
   private succeeded(index: number, result: R): R {
     this.outcomes.result(index, result);
+    if (this.tracksCalls) this.lastResult = result;
     return result;
   }
 

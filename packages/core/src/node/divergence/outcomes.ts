@@ -25,6 +25,9 @@ class ResultHasher {
   private valuesLeft = 0;
   private readonly mixResult = (result: unknown): number => this.mixValue(0x81_1c_9d_c5, result);
 
+  /** @param sortsProperties whether to ignore the order of properties, and those that are `undefined` */
+  constructor(private readonly sortsProperties = false) {}
+
   hash(result: unknown): number {
     this.valuesLeft = maxValues;
     try {
@@ -40,9 +43,12 @@ class ResultHasher {
     if (typeof value === 'boolean') return mixText(hash, value ? 'true' : 'false');
     if (typeof value === 'function') return hash;
     if (typeof value !== 'object' || value === null) return mixText(hash, String(value));
-    if (Object.getPrototypeOf(value) === Object.prototype) return this.mixProperties(mix(hash, -1), value);
+    if (Object.getPrototypeOf(value) === Object.prototype) {
+      return this.sortsProperties ? this.mixSorted(hash, value) : this.mixProperties(mix(hash, -1), value);
+    }
     if (value instanceof Date) return this.mixValue(hash, value.getTime());
     const isList = Array.isArray(value) || value instanceof Map || value instanceof Set || ArrayBuffer.isView(value);
+    if (!isList && this.sortsProperties) return this.mixSorted(hash, value);
     let mixed = mix(hash, -1);
     for (const member of isList ? (value as Iterable<unknown>) : Object.values(value)) {
       if (this.valuesLeft-- <= 0) break;
@@ -65,6 +71,44 @@ class ResultHasher {
     }
     return mixed;
   }
+
+  private mixSorted(hash: number, object: object): number {
+    const values = object as Record<string, unknown>;
+    // A mark of its own, so that this hash never equals the unsorted one of a result whose values are swapped.
+    let mixed = mix(hash, -2);
+    for (const name of firstNamesOf(values)) {
+      if (this.valuesLeft-- <= 0) break;
+      mixed = this.mixValue(mixed, values[name]);
+    }
+    return mixed;
+  }
+}
+
+/**
+ * The lowest `maxValues` names of the properties that JSON keeps, in order. For the few names of a usual result, this
+ * insertion sort is several times faster than `sort`.
+ */
+function firstNamesOf(object: Record<string, unknown>): string[] {
+  const names: string[] = [];
+  for (const name of Object.keys(object)) {
+    if (names.length === maxValues && name > names[maxValues - 1]!) continue;
+    const value = object[name];
+    if (value === undefined || typeof value === 'function') continue;
+    let at = Math.min(names.length, maxValues - 1);
+    for (; at > 0 && names[at - 1]! > name; at--) names[at] = names[at - 1]!;
+    names[at] = name;
+  }
+  return names;
+}
+
+const sortingHasher = new ResultHasher(true);
+
+/**
+ * The outcome of a command with this result, whatever the order of its properties, and without those that are `undefined`.
+ * A sound snapshot may change both, so a replay that starts from it may give the same result in another form.
+ */
+export function sortedOutcomeOf(result: unknown): number {
+  return sortingHasher.hash(result) | (1 << 31);
 }
 
 /**

@@ -14,6 +14,8 @@ export const keptRejection: CommandRejected = new CommandRejected(
 export interface CallOutcome extends OwnCall {
   /** `rejectedOutcome`, or a hash of the result. */
   readonly outcome: number;
+  /** The outcome by `sortedOutcomeOf`, if it was asked for; otherwise `outcome`. */
+  readonly sortedOutcome: number;
   readonly rejection: CommandRejected | undefined;
 }
 

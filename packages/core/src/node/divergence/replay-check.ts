@@ -76,7 +76,9 @@ export class ReplayCheck {
     if (index > this.through) return false;
     const before = this.outcomes.get(index);
     // Without a `call`, core has rejected the command before it reached the state machine.
-    return before !== undefined && before !== (call?.outcome ?? rejectedOutcome);
+    if (call === undefined) return before !== undefined && before !== rejectedOutcome;
+    // A record has either form, because the class may have gained or lost its digest since.
+    return before !== undefined && before !== call.outcome && before !== call.sortedOutcome;
   }
 
   /** Call after every entry. Throws if the replay has changed the state. */

@@ -22,7 +22,7 @@ const keptDigests = 16;
 /** What the guard needs of `MachineRunner`. It sets the last two functions. */
 interface GuardedRunner {
   readonly outcomes: Outcomes;
-  takeCall(index: number): CallOutcome | undefined;
+  takeCall(index: number, sorts: boolean): CallOutcome | undefined;
   digests(): Readonly<Record<string, string>>;
   wasAppliedBefore: (entry: LogPosition) => boolean;
   wasRejected: (index: number) => boolean;
@@ -52,6 +52,8 @@ export class ReplayGuard {
    */
   hasKeptRejection = false;
   private readonly check: ReplayCheck;
+  /** Whether records have `sortedOutcome`. Not if 0.13.0 would check them, because it knows only `outcome`. */
+  private readonly recordsSorted: boolean;
   private recorder: ReplayRecorder | null;
   /** True while entries without records are replayed, and so no record may be written: see `applied`. */
   private isHolding = false;
@@ -81,6 +83,7 @@ export class ReplayGuard {
     runner.wasRejected = (index) => this.check.wasRejected(index);
     // 0.13.0 kept no records for a class without a digest, so its log may hold acknowledged commands of any type.
     const hasDigest = isMethod(options.stateMachine.digest);
+    this.recordsSorted = !hasDigest && !options.code.isDeclared;
     runner.wasAppliedBefore = (entry) =>
       entry.index <= this.check.through || (hasDigest && this.check.isUnrecorded(entry));
   }
@@ -92,7 +95,7 @@ export class ReplayGuard {
 
   /** Call after every entry. Throws if its replay has changed the state. */
   applied(entry: LogEntry, sessions: Pick<Sessions<unknown>, 'dropResponse'>): void {
-    const call = this.parts.runner.takeCall(entry.index);
+    const call = this.parts.runner.takeCall(entry.index, this.recordsSorted || entry.index <= this.check.through);
     if (this.check.differs(entry.index, call)) {
       // The replay gave a different outcome. A retry or the change feed must not show it, because the caller got the
       // original.
@@ -108,7 +111,7 @@ export class ReplayGuard {
     if (call === undefined) return;
     this.hasKeptRejection ||= call.rejection === keptRejection;
     this.lastCallIndex = entry.index;
-    if (entry.index > this.check.through) this.recorder?.add(entry, call.outcome);
+    if (entry.index > this.check.through) this.recorder?.add(entry, call.sortedOutcome);
   }
 
   /**

@@ -72,6 +72,56 @@ describe('a class without a digest', () => {
   });
 });
 
+describe('a result that a snapshot gives another form', () => {
+  class Note {
+    constructor(fields) {
+      Object.assign(this, fields);
+    }
+  }
+  const many = Object.fromEntries(Array.from({ length: 100 }, (_, i) => [`key${(i * 37) % 100}`, i]));
+  const returning = (result, methods) => Object.assign(new Counter(), { apply: () => result }, methods);
+  const digest = () => 0;
+
+  /** Applies a command in a session, crashes, and gives the result of its retry on `next`. */
+  async function retried(first, next) {
+    await using cluster = await TestCluster.start(['a'], { stateMachine: first, logger: recordingLogger([]) });
+    const apply = (node) => node.apply({}, { session: { id: 'own', sequence: 1 } });
+    await apply(cluster.node('a'));
+    await cluster.node('a').stop({ graceful: false });
+    return (await apply(await cluster.start('a', { stateMachine: next }))).value;
+  }
+
+  it.each([
+    ['lacks an undefined property', { id: 1, note: undefined, n: 2 }, { id: 1, n: 2 }],
+    ['has another order', [{ id: 1, note: { a: 1, b: 2 }, n: 2 }], [{ id: 1, n: 2, note: { b: 2, a: 1 } }]],
+    ['is no longer an instance', new Note({ b: 1, c: undefined, a: 2 }), { a: 2, b: 1 }],
+    ['has many properties in another order', many, Object.fromEntries(Object.entries(many).reverse())],
+  ])('is no change if it %s', async (_, before, after) => {
+    expect(await retried(returning(before), returning(after))).toEqual(before);
+  });
+
+  it.each([
+    [
+      { a: 1, b: 2 },
+      { b: 1, a: 2 },
+    ],
+    [{ a: undefined }, { a: null }],
+    [
+      [1, 2],
+      [2, 1],
+    ],
+    [many, { ...many, key10: -1 }],
+  ])('is told from another result: %#', async (before, after) => {
+    await expect(retried(returning(before), returning(after))).rejects.toThrow('now gives another result');
+  });
+
+  it('is no change if the class has gained or lost its digest', async () => {
+    const result = { b: 1, a: 2 };
+    expect(await retried(returning(result), returning(result, { digest }))).toEqual(result);
+    expect(await retried(returning(result, { digest }), returning(result))).toEqual(result);
+  });
+});
+
 describe('the last snapshot of a stop', () => {
   /** A snapshot that takes this many seconds, and yields a part after each. */
   const taking = (seconds) => ({
