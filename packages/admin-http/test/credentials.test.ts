@@ -157,6 +157,15 @@ it("a state machine's own rejection reaches the caller, and is audited without c
   expect(audit.map(({ who, changes = [] }) => [who, changes])).toEqual([['write', []]]);
 });
 
+it("a rejection's reason lacks what JSON would change", async () => {
+  const apply = () => {
+    throw new CommandRejected('taken', { row: 1, seats: new Set([1]) });
+  };
+  const { post } = apiOf(await startNode({ apply, async *snapshot() {}, async restore() {} }));
+  const { details } = await jsonOf(post('/apply', { command: 1 }));
+  expect([details.reason, details.omitted]).toEqual([{ row: 1 }, expect.stringContaining('reason.seats is a Set')]);
+});
+
 describe('over TLS', () => {
   let credentials;
   let operator;

@@ -1,8 +1,9 @@
 import { deserialize, serialize } from 'node:v8';
-import { type Codec, rawCodec, TimeoutError } from '@raft/core';
+import { type Codec, CommandRejected, rawCodec, TimeoutError } from '@raft/core';
 import { expect, it } from 'vitest';
 import { range } from '../../../tooling/vitest/lists.ts';
 import { Cluster, until } from './support/cluster.js';
+import { Journal } from './support/journal.js';
 
 it('applies concurrent commands in call order, beyond its window', async () => {
   await using cluster = await Cluster.start(1);
@@ -132,4 +133,18 @@ it('uses a general-purpose codec for commands, results and events', async () => 
   await remote.apply(command);
   expect((await remote.read('last')).value).toEqual(command);
   expect((await watch.next()).value.events).toEqual([command]);
+});
+
+it.each(['apply', 'validate', 'query'])('leaves out what JSON would change of the reason of %s', async (method) => {
+  const reject = () => {
+    throw new CommandRejected('taken', { row: 1, seats: new Set([1]) });
+  };
+  await using cluster = await Cluster.start(
+    1,
+    {},
+    { stateMachine: Object.assign(new Journal(), { [method]: reject }) },
+  );
+  const remote = await cluster.connect();
+  const { details } = await (method === 'query' ? remote.read(1) : remote.apply(1)).catch((error) => error);
+  expect([details.reason, details.omitted]).toEqual([{ row: 1 }, expect.stringContaining('reason.seats is a Set')]);
 });

@@ -1,4 +1,5 @@
 import { CommandRejected, RaftError } from '../contracts/errors.js';
+import { exact, findJsonLoss } from '../util/changed-by-json.js';
 
 /** The state machine rejected a command. */
 export class Rejection {
@@ -38,8 +39,21 @@ export function queryFailure(thrown: unknown, signal?: AbortSignal): unknown {
   if (thrown instanceof RaftError || (signal?.aborted === true && thrown === signal.reason)) return thrown;
   const { message } = RaftError.from(thrown);
   const details = { reason: thrown instanceof CommandRejected ? thrown.reason : message, ...nameAndCodeOf(thrown) };
-  if (!isJson(details.reason)) details.reason = undefined;
-  return new RaftError('RAFT_COMMAND_REJECTED', message, { cause: thrown, details });
+  return withJsonReason(new RaftError('RAFT_COMMAND_REJECTED', message, { cause: thrown, details }));
+}
+
+/**
+ * The error as it may be sent as JSON. The properties of its `reason` that would arrive as something else are left out, and
+ * `details.omitted` names the first. The others stay, because callers decide by them.
+ * @internal
+ */
+export function withJsonReason(error: RaftError): RaftError {
+  const { reason } = error.details;
+  const omitted = quotesApplication(error) ? problemOf(reason) : undefined;
+  if (omitted === undefined) return error;
+  const { code, message, cause, retryable, indeterminate } = error;
+  const details = { ...error.details, reason: jsonPropertiesOf(reason), omitted };
+  return new RaftError(code, message, { cause, details, retryable, indeterminate });
 }
 
 /**
@@ -51,11 +65,24 @@ export function quotesApplication({ code }: RaftError): boolean {
   return code === 'RAFT_COMMAND_REJECTED' || code === 'RAFT_INVALID_COMMAND';
 }
 
-function isJson(value: unknown): boolean {
+function problemOf(reason: unknown): string | undefined {
   try {
-    JSON.stringify(value);
-    return true;
+    const loss = reason === undefined ? null : findJsonLoss(reason, { ...exact, ancestors: new Set() });
+    if (loss !== null) return `reason${loss.path} is ${loss.what}, which JSON cannot represent`;
+    JSON.stringify(reason);
+    return undefined;
   } catch {
-    return false;
+    return 'reason cannot be written as JSON';
+  }
+}
+
+function jsonPropertiesOf(reason: unknown): object | undefined {
+  try {
+    if (Object.prototype.toString.call(reason) !== '[object Object]') return undefined;
+    const kept = Object.entries(reason as object).filter(([, value]) => problemOf(value) === undefined);
+    return kept.length === 0 ? undefined : JSON.parse(JSON.stringify(Object.fromEntries(kept)));
+  } catch {
+    // A getter that throws must not stop the node.
+    return undefined;
   }
 }

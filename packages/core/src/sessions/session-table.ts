@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import type { RaftError } from '../contracts/errors.js';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
 import type { ResultLoss } from './result-text.js';
@@ -21,8 +22,8 @@ import { Tombstones } from './tombstones.js';
  */
 export type DeduplicationResult =
   | { readonly type: 'opened'; readonly next: number }
-  // Only the attempt that applies the command has `loss`. It is no part of the cached response, which is replicated state.
-  | { readonly type: 'done'; readonly outcome: Outcome; readonly loss?: ResultLoss }
+  // Only the attempt that applies the command has `loss` or `error`. They are no part of the cached response, which is replicated state.
+  | { readonly type: 'done'; readonly outcome: Outcome; readonly loss?: ResultLoss; readonly error?: RaftError }
   | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'overtaken' | 'full' };
 
 /**

@@ -6,7 +6,7 @@ import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
 import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
-import { commandRejected, Rejection } from './rejection.js';
+import { commandRejected, Rejection, withJsonReason } from './rejection.js';
 import { type ResultCodec, resultToText } from './result-text.js';
 import type { Outcome } from './session.js';
 import { type DeduplicationResult, SessionTable } from './session-table.js';
@@ -99,6 +99,10 @@ export class Sessions<R> {
     const outcome = this.outcomeOf(position, result);
     this.table.record(request, outcome);
     this.journal?.add(outcome);
+    if (result instanceof Rejection) {
+      const error = withJsonReason(result.error);
+      return error === result.error ? { type: 'done', outcome } : { type: 'done', outcome, error };
+    }
     const { kind } = outcome;
     // Search now, because a later command may change the result.
     const loss = kind === 'value' || kind === 'unwritable' ? this.codec.lossOf?.(result as R, kind === 'value') : null;

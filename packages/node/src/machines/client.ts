@@ -8,7 +8,7 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
-import { queryFailure } from '@raft/core/internal';
+import { notedLossOf, queryFailure, withJsonReason } from '@raft/core/internal';
 import { sendHeldWrites } from '@raft/kv/internal';
 import { codecsOf, type MachineCall, type MachineResult, type Packed, pack, unpack } from './messages.js';
 import { type AskCluster, explained } from './not-deployed.js';
@@ -67,7 +67,7 @@ export function machineNode(node: MachineNode, name: string, loaded: LoadedMachi
   const { commands, values } = codecsOf(codecOf(loaded));
   const callOf = (data: Packed): MachineCall => ({ type: 'machine', name, data });
   const fail = async (error: unknown, kind: 'command' | 'query' = 'command'): Promise<never> => {
-    throw await explained(error, kind, name, ask);
+    throw await explained(error instanceof RaftError ? withJsonReason(error) : error, kind, name, ask);
   };
   // Convert a query's error as a server would. A test cluster has no server between this client and its node.
   const failQuery = (options?: { readonly signal?: AbortSignal }) => (error: unknown) =>
@@ -77,8 +77,12 @@ export function machineNode(node: MachineNode, name: string, loaded: LoadedMachi
       sendHeldWrites();
       const { value, index, term } = await node.apply(callOf(pack(command, commands)), options).catch(fail);
       const result = value as MachineResult;
-      if ('data' in result) return { value: unpack(result.data, values), index, term };
-      const message = `the command was applied as entry ${index}, but its result cannot be sent: ${result.problem}`;
+      // A session reports this loss itself, but a test cluster calls its node without one.
+      const loss = notedLossOf(result);
+      if ('data' in result && loss === undefined) return { value: unpack(result.data, values), index, term };
+      const problem =
+        'problem' in result ? result.problem : `result${loss!.path} is ${loss!.what}, which JSON cannot represent`;
+      const message = `the command was applied as entry ${index}, but its result cannot be sent: ${problem}`;
       throw new RaftError('RAFT_INVALID_COMMAND', message, { details: { index }, indeterminate: true });
     },
     async read(query, options) {

@@ -1,6 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { CommandRejected, MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { createTestCluster } from '@raft/node/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { newFolder } from '../../../../tooling/vitest/folders.ts';
 import { recordingLogger } from '../../../../tooling/vitest/recording-logger.ts';
@@ -89,6 +90,16 @@ it.each([
 ])('a result beside the map that has a %s is an error which says that the command was applied', async (type, at) => {
   await using member = await join(newFolder(), Object.assign(new Sum(), { apply: () => ({ at }) }));
   await expect(member.machines.sum.apply(1)).rejects.toThrow(new RegExp(`was applied as entry.*\\.at is a ${type}`));
+});
+
+it('a test cluster reports a result or a reason that JSON would change, as a real member does', async () => {
+  const apply = ({ command }) => {
+    if (command === 'reject') throw new CommandRejected('taken', { row: 1, seats: new Set([1]) });
+    return { at: new Date(0) };
+  };
+  await using cluster = await createTestCluster({ machines: { sum: Object.assign(new Sum(), { apply }) } });
+  await expect(cluster.machines.sum.apply(1)).rejects.toThrow(/was applied as entry.*\.at is a Date/);
+  expect((await cluster.machines.sum.apply('reject').catch((error) => error)).details.reason).toEqual({ row: 1 });
 });
 
 it('a result beside the map that has a Date keeps its bytes, which members and replays compare', () => {

@@ -1,6 +1,6 @@
 import type { ResultLoss } from '../../sessions/result-text.js';
+import { exact, findJsonLoss } from '../../util/changed-by-json.js';
 import { withoutParsing } from '../../util/json-text.js';
-import { exact, findJsonLoss } from './json-loss.js';
 
 const noted = new WeakMap<object, ResultLoss>();
 
@@ -15,6 +15,14 @@ export function resultLossOf(result: unknown, isEncoded: boolean): ResultLoss | 
     // A getter has thrown, which must not fail the command.
     return null;
   }
+}
+
+/**
+ * What `noteResultLoss` has found for this very object. A copy of it has no note.
+ * @internal
+ */
+export function notedLossOf(envelope: object): ResultLoss | undefined {
+  return noted.get(envelope);
 }
 
 /**

@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { jsonCodec } from '../../../src/index.js';
+import { CommandRejected, jsonCodec } from '../../../src/index.js';
 import { TestCluster } from '../support/cluster.js';
 import { Counter } from '../support/counter.js';
 
@@ -126,5 +126,34 @@ describe('a result through a session', () => {
     const resultCodec = { encode: (set) => Uint8Array.from(set), decode: (bytes) => new Set(bytes) };
     await using cluster = await start({ resultOf: () => new Set([1]), resultCodec });
     expect((await cluster.one.session().apply(1)).value).toEqual(new Set([1]));
+  });
+});
+
+describe("a rejection's reason through a session", () => {
+  const rejecting = (reason) =>
+    start({
+      resultOf() {
+        throw new CommandRejected('taken', reason);
+      },
+    });
+  const errorOf = ({ one }) => one.apply(1, { session: { id: 'own', sequence: 1 } }).catch((error) => error);
+
+  it.each([
+    ['reason.seats is a Set', { code: 'TAKEN', seats: new Set([1]) }, { code: 'TAKEN' }],
+    ['reason.until[0] is a Date', { until: [new Date(0)], row: [1] }, { row: [1] }],
+    ['reason.cents is a BigInt', { cents: 1n }, undefined],
+    ['reason is a Map', new Map([[1, 2]]), undefined],
+  ])('lacks what JSON would change, and says that %s', async (what, reason, kept) => {
+    await using cluster = await rejecting(reason);
+    const error = await errorOf(cluster);
+    expect(error).toMatchObject({ code: 'RAFT_COMMAND_REJECTED', message: 'taken', indeterminate: false });
+    expect(error.details.reason).toEqual(kept);
+    expect(error.details.omitted).toContain(what);
+  });
+
+  it('is cached as the same bytes as ever, which members of other releases share', async () => {
+    await using cluster = await rejecting({ seats: new Set([1]) });
+    await errorOf(cluster);
+    expect((await errorOf(cluster)).details).toEqual({ index: expect.any(Number), reason: { seats: {} } });
   });
 });
