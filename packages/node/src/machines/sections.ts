@@ -24,8 +24,12 @@ export async function* writeSections(header: object, streams: readonly Chunks[])
       yield lengthOf([]);
     }
   } finally {
-    for (const stream of streams) if (Symbol.asyncIterator in stream) await stream[Symbol.asyncIterator]().return?.();
+    await closeAll(streams);
   }
+}
+
+export async function closeAll(streams: readonly Chunks[]): Promise<void> {
+  for (const stream of streams) if (Symbol.asyncIterator in stream) await stream[Symbol.asyncIterator]().return?.();
 }
 
 export class SectionReader {

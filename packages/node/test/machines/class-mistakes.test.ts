@@ -138,6 +138,30 @@ it('commands wait while the live state of a class beside the map is read', async
   expect(totals).toEqual([1, 1]);
 });
 
+it('a snapshot that fails beside the map closes the streams of the other state machines', async () => {
+  let isClosed = false;
+  const open = Object.assign(new Sum(), {
+    concurrentSnapshot: true,
+    async *snapshot() {
+      try {
+        yield Buffer.from('0');
+      } finally {
+        isClosed = true;
+      }
+    },
+  });
+  const broken = Object.assign(new Sum(), {
+    async *snapshot() {
+      yield Buffer.from('0');
+      throw new Error('a bug');
+    },
+  });
+  const machine = new MapWithMachines({ a: { stateMachine: open }, b: { stateMachine: broken } });
+  await machine.raftHooks.parts.raise({ a: 1, b: 1 }, {});
+  await expect(machine.snapshot()).rejects.toThrow('a bug');
+  await vi.waitFor(() => expect(isClosed).toBe(true));
+});
+
 it('the error of a state machine beside the map names that state machine', async () => {
   class Broken extends Sum {
     apply() {
