@@ -12,10 +12,11 @@ import type { NodeOptions } from '../context/context.js';
 const quickDigestMs = 5;
 
 /**
- * From this many calls per millisecond on, records wait for the tick. A write costs more than the time that is charged for
- * it, because the log's next sync must flush it too.
+ * From this many calls per millisecond on, records are `busyIntervalMs` apart. A write costs more than the time that is
+ * charged for it, because the log's next sync must flush it too.
  */
 const busyCallsPerMs = 4;
+const busyIntervalMs = 10;
 
 export interface ReplayRecorderParts {
   readonly options: NodeOptions;
@@ -28,7 +29,7 @@ export interface ReplayRecorderParts {
 /**
  * Stores the replay records (outcomes and state digests) that `ReplayCheck` compares after a restart. Their writes are
  * neither synced nor awaited. A write begins before the command's caller gets its result, unless the node is busy, or
- * writes or digests have used up their time budget; the next tick then catches up.
+ * writes or digests have used up their time budget; a later batch or the next tick then catches up.
  *
  * Invariant: after the first write, the storage always holds at least one record, because old records are removed only
  * in the batch that writes a new one.
@@ -44,6 +45,7 @@ export class ReplayRecorder {
   private removedTo = 0;
   private digestMs = 0;
   private tickedAt = Number.NEGATIVE_INFINITY;
+  private recordedAt = Number.NEGATIVE_INFINITY;
   private callsSinceTick = 0;
   private isBusy = false;
   private readonly digestBudget: TimeBudget;
@@ -61,13 +63,16 @@ export class ReplayRecorder {
   }
 
   /**
-   * Records the collected outcomes now, unless the node is busy or such writes have used up their time budget. Call it
-   * after a batch of entries, before the state changes again.
+   * Records the collected outcomes now, unless a busy node has just done so, or such writes have used up their time
+   * budget. Call it after a batch of entries, before the state changes again.
    */
   recordSoon(): void {
+    if (this.outcomes.length === 0) return;
+    const now = this.parts.options.clock.now();
     // A tick that finds an entry half applied can take no digest, so the next batch does.
-    if (this.isBusy && this.undigested === null) return;
-    if (this.outcomes.length === 0 || !this.writeBudget.hasTime) return;
+    if (this.isBusy && this.undigested === null && now - this.recordedAt < busyIntervalMs) return;
+    if (!this.writeBudget.hasTime) return;
+    this.recordedAt = now;
     this.record(this.digestMs < quickDigestMs);
   }
 

@@ -38,7 +38,7 @@ describe('a class without a digest', () => {
     expect(await cluster.totalWith(new Counter())).toBe(1_000);
   });
 
-  it('keeps records on a busy node too, with one write for each tick', async () => {
+  it('keeps records on a busy node too, with few writes', async () => {
     await using cluster = await running();
     const batch = vi.spyOn(cluster.storages.get('a'), 'batch');
     const records = () => batch.mock.calls.filter(([ops]) => ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)).length;
@@ -55,6 +55,21 @@ describe('a class without a digest', () => {
     });
     await expect(cluster.totalWith(changed)).rejects.toThrow('now gives another result');
     expect(await cluster.totalWith(new Counter())).toBe(3_277);
+  });
+
+  it('has records of all but the last 10 ms on a busy node', async () => {
+    const timing = { heartbeatIntervalMs: 150, electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000 };
+    await using cluster = await TestCluster.start(['a'], timing);
+    await cluster.node('a').barrier();
+    const batch = vi.spyOn(cluster.storages.get('a'), 'batch');
+    const records = () => batch.mock.calls.filter(([ops]) => ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)).length;
+    for (let round = 0; round < 30; round++) {
+      const before = records();
+      for (const until = clock.now() + 15; clock.now() < until; await after(1)) {
+        await cluster.node('a').applyMany(Array(20).fill({ add: 1 }));
+      }
+      expect(records()).toBeGreaterThan(before);
+    }
   });
 
   it('replays a log without records, as 0.13.0 wrote it, and skips none of its commands', async () => {
