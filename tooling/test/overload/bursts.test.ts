@@ -124,9 +124,16 @@ it.for(['term', 'forward'])(
   },
 );
 
-it('without the limit, callers on three members are served while they wait for nine tenths of their timeout', async () => {
-  const { nodes } = await startWorld(unlimited);
-  const outcomes = await closedLoop(225, 15, (i) => nodes['abc'[i % 3]].apply({ ms: 20 }, { timeoutMs: 5_000 }));
+it.for([
+  ['bbb', 90, {}],
+  ['abc', 80, {}],
+  ['aab', 70, {}],
+  ['abc', 90, unlimited],
+])('callers on %s are served while they wait for %i percent of their timeout, with %o', async ([ids, percent, how]) => {
+  const { nodes } = await startWorld(how);
+  const outcomes = await closedLoop(2.5 * percent, 15, (i) =>
+    nodes[ids[i % 3]].apply({ ms: 20 }, { timeoutMs: 5_000 }),
+  );
   expect(counted(outcomes)).toEqual({ ok: outcomes.length });
 });
 
@@ -196,8 +203,8 @@ it('an import of large commands is not judged by a passing slowdown around a tra
   expect(counted(await importing)).toEqual({ ok: 245 });
 });
 
-it('without the limit, a barrier on a distant member that is writing takes no longer than on an idle one', async () => {
-  const { nodes } = await startWorld({ ...unlimited, delayMs: 100 });
+it('a barrier on a distant member that is writing takes no longer than on an idle one', async () => {
+  const { nodes } = await startWorld({ delayMs: 100 });
   const idle = await outcomeOf(nodes.b.barrier());
   const barrier = () => nodes.b.barrier({ timeoutMs: idle.ms + 50 });
   const [barriers] = await Promise.all([steady(2, 13, barrier), steady(2, 100, () => nodes.b.apply({}))]);
@@ -224,8 +231,8 @@ it('without the limit, large commands that have timed out keep no later ones out
   expect(counted(await Promise.all(later))).toEqual({ ok: 120 });
 });
 
-it('without the limit, reads that are due together do not wait for a later command', async () => {
-  const { nodes } = await startWorld(unlimited);
+it('reads that are due together do not wait for a later command', async () => {
+  const { nodes } = await startWorld();
   const first = nodes.a.apply({ ms: 3_000 });
   await elapse(100);
   const reads = atOnce(500, () => nodes.a.read({ ms: 1 }, { timeoutMs: 5_000 }));
@@ -234,15 +241,15 @@ it('without the limit, reads that are due together do not wait for a later comma
   expect(counted(await reads)).toEqual({ ok: 500 });
 });
 
-it('without the limit, reads that take most of the time are served beside an import', async () => {
-  const { nodes } = await startWorld(unlimited);
+it('reads that take most of the time are served beside an import', async () => {
+  const { nodes } = await startWorld();
   void atOnce(30, () => nodes.a.apply({ ms: 400 }));
   const read = () => nodes.a.read({ ms: 5 }, { consistency: 'local', timeoutMs: 2_000 });
   expect(counted(await steady(12, 130, read))).toEqual({ ok: 1_560 });
 });
 
-it('without the limit, a call that waits only for a slow sync is not rejected', async () => {
-  const world = await startWorld({ ...unlimited, ids: 'a' });
+it('a call that waits only for a slow sync is not rejected', async () => {
+  const world = await startWorld({ ids: 'a' });
   Object.defineProperty(world, 'syncMs', { get: () => (world.member('a').writes % 5 === 0 ? 350 : 3) });
   expect(counted(await steady(6, 50, () => world.nodes.a.apply({}, { timeoutMs: 500 })))).toEqual({ ok: 300 });
 });

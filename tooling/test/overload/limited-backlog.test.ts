@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { withLock } from '@raft/coordination';
+import { lock, withLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
 import { NodeMonitor } from '../../../packages/core/src/node/monitoring/monitor.ts';
@@ -216,6 +216,17 @@ it('a call with a long timeout takes no late calls with it into the log', async 
   const write = (i) => nodes.a.apply({ ms: 20 }, { timeoutMs: i % 100 === 0 ? 30_000 : 2_000 });
   const [spike] = await Promise.all([steady(6, 250, write), expectBystandersServed(nodes.b, 6)]);
   expect(counted(spike).unknown ?? 0).toBeLessThan(0.02 * spike.length);
+});
+
+it('a lock outlasts a burst of slow commands beside a flood of reads', variant, async () => {
+  const { nodes } = await startWorld({ hasMap: true });
+  const held = await lock(new KvClient(nodes.a), 'singleton');
+  const read = () => nodes.a.read({ type: 'machine', name: 'slow', data: btoa('{"ms":5}') }, { timeoutMs: 2_000 });
+  const write = () => nodes.a.apply(besideMap({ ms: 50 }), { timeoutMs: 60_000 });
+  const [reads, burst] = await Promise.all([steady(20, 300, read), atOnce(200, write)]);
+  expect(counted(reads).ok).toBeGreaterThan(2_000);
+  expect(counted(burst)).toEqual({ ok: 200 });
+  expect(held.isHeld()).toBe(true);
 });
 
 it('an urgent command does not wait for a whole burst of reads', async () => {

@@ -257,14 +257,15 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * Waits for the running queries. The applier then keeps new ones out for as long as it has waited, so that neither
+   * Waits for the running queries. The applier then keeps new ones out in proportion to its wait, so that neither
    * slow queries nor writes starve the other.
    */
   private async waitForQueries(): Promise<void> {
     const { applied, clock } = this.parts;
     const since = clock.now();
     await applied.holdAfterQueries();
-    this.exclusiveUntil = 2 * clock.now() - since;
+    const now = clock.now();
+    this.exclusiveUntil = now + applied.applierFactor * (now - since);
     this.timer.resume();
   }
 

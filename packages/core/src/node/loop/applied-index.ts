@@ -11,6 +11,8 @@ const leastToSweep = 1_000;
  * Invariant: no query starts while the state is held, and the applier changes nothing while `queries > 0`.
  */
 export class AppliedIndex {
+  /** That of the query that has ended last: see `beginQuery`. */
+  applierFactor = 1;
   private waiting: Waiting[] = [];
   /** Waiters that have timed out are dropped when the list reaches this length. */
   private sweepAt = leastToSweep;
@@ -45,13 +47,17 @@ export class AppliedIndex {
     this.sweepAt = Math.max(leastToSweep, 2 * this.waiting.length);
   }
 
-  /** An asynchronous query is reading the state. Returns the function that ends it; further calls do nothing. */
-  beginQuery(): () => void {
+  /**
+   * An asynchronous query is reading the state. Returns the function that ends it; further calls do nothing. If the applier
+   * has waited for this query last, its own turn lasts `applierFactor` times as long as that wait.
+   */
+  beginQuery(applierFactor = 1): () => void {
     let isOpen = true;
     this.queries++;
     return () => {
       if (!isOpen) return;
       isOpen = false;
+      this.applierFactor = applierFactor;
       if (--this.queries === 0) this.stopWaiting();
     };
   }

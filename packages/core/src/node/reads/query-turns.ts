@@ -10,17 +10,22 @@ type Read = Call<never> & IndexWaiter;
 const sliceMs = 20;
 /** A query that begins this long after the last one has ended begins a new slice. */
 const gapMs = 5;
-/** How long the reads that were due together keep the applier waiting. Without that, they would get one slice per slow command. */
-const holdMs = 300;
+/**
+ * How long the reads that were due together keep the applier waiting: a multiple of their own wait for it, within these
+ * bounds. Without that, they would get one slice per slow command.
+ */
+const hold = { factor: 3, leastMs: 300, mostMs: 1_000 };
 
 /**
  * Spreads synchronous queries over event-loop iterations. All reads that wait for one index are due together, and a flood
- * of them would otherwise hold up the heartbeats. Commands then overtake reads, and can take half of their capacity, so
+ * of them would otherwise hold up the heartbeats. Commands then overtake reads, and can take a quarter of their capacity, so
  * `limitApplyBacklog: false` turns it off.
  */
 export class QueryTurns {
   #spentMs = 0;
   #endedAt = 0;
+  /** How long the first read of this slice has waited while no query ran. */
+  #waitedMs = 0;
   #waiting: Read[] = [];
   /** While it is set, the state does not change, as during an asynchronous query. */
   #hold: { readonly until: number; release(): void } | null = null;
@@ -36,14 +41,16 @@ export class QueryTurns {
   }
 
   /** A query has returned. */
-  ran(startedAt: number, endedAt: number): void {
+  ran(calledAt: number, startedAt: number, endedAt: number): void {
     const { clock, applied, options } = this.parts;
     if (options.limitApplyBacklog !== true || this.isUsedUp) return;
     if (startedAt - this.#endedAt > gapMs) this.#spentMs = 0;
+    if (this.#spentMs === 0) this.#waitedMs = startedAt - Math.max(this.#endedAt, calledAt);
     this.#endedAt = endedAt;
     this.#spentMs += this.#endedAt - startedAt;
     if (!this.isUsedUp) return;
-    this.#hold ??= { until: this.#endedAt + holdMs, release: applied.beginQuery() };
+    const holdMs = Math.min(hold.mostMs, Math.max(hold.leastMs, hold.factor * this.#waitedMs));
+    this.#hold ??= { until: this.#endedAt + holdMs, release: applied.beginQuery(1 / hold.factor) };
     clock.defer(() => this.#nextSlice());
   }
 

@@ -148,7 +148,7 @@ export class Consistencies {
       return;
     }
     const { clock, machineCalls } = this.source;
-    const { query } = call;
+    const { query, openedAt } = call;
     const startedAt = clock.now();
     this.query(call, startedAt);
     const endedAt = clock.now();
@@ -157,7 +157,7 @@ export class Consistencies {
     if (ms >= slowCallMs && call.onAbandoned === null) {
       machineCalls.slow.add({ kind: 'query', ...this.detailsOf(query) }, ms, ms);
     }
-    this.turns.ran(startedAt, endedAt);
+    this.turns.ran(openedAt ?? startedAt, startedAt, endedAt);
   }
 
   private detailsOf(query: unknown): Omit<MachineCall, 'kind'> {

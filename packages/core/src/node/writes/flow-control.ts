@@ -56,7 +56,7 @@ export class FlowControl<R> {
     private readonly parts: FlowControlParts,
     private readonly lanes: Lanes<R>,
     private readonly logged: AppendedProposals<R>,
-    private readonly window: Pick<WorkWindow, 'isInUse' | 'isFull'>,
+    private readonly window: Pick<WorkWindow, 'isInUse' | 'isFull' | 'hasHeldBack' | 'entries'>,
   ) {
     this.#errors = new RecentErrors(parts.clock);
   }
@@ -140,7 +140,7 @@ export class FlowControl<R> {
   /** Ends a burst or a flood that is over. Call it in a flush without queued commands, in place of the two above. */
   noteQueue(now: number): void {
     const isEmpty = this.lanes.ordinary.queue.all.length === 0;
-    this.#growth.endTurn(now, isEmpty);
+    this.#growth.endTurn(now, isEmpty, this.window.hasHeldBack ? this.window.entries : 0);
     if (isEmpty) this.#blocked.queueEmptied();
   }
 
@@ -178,7 +178,7 @@ export class FlowControl<R> {
     // A cluster that applies nothing is stalled and not overloaded. Its calls wait until their deadlines.
     const isServing = (this.#trip.ms !== null || window.isFull) && now - this.#progressAt <= needsMs;
     // A call that waits only for the write in flight is no sign of overload, however slow that write is.
-    const isOverloaded = isServing && (window.isInUse || queue.bytes > roomBytes);
+    const isOverloaded = isServing && (window.hasHeldBack || queue.bytes > roomBytes);
     const mustYield = (call: ApplyCall<R>): boolean =>
       isTooLate(call, now, needsMs) && (this.#helpsNewest(call, now, needsMs) || this.#isHopeless(call, now));
     let bytesAhead = -roomBytes;

@@ -67,7 +67,9 @@ export class Proposals<R> {
    */
   queuePassed(options: () => CallOptions): Promise<void> | undefined {
     const { queue } = this.lanes.ordinary;
-    if (!this.window.isInUse || queue.first === undefined) return undefined;
+    const { first } = queue;
+    if (!this.window.isInUse || first === undefined) return undefined;
+    if (this.window.takesAll(queue.all, first.timeoutMs)) return undefined;
     const lastPosition = queue.lastPositionWithin(this.flow.roomBytes);
     return this.until(() => queue.hasPassed(lastPosition), options());
   }

@@ -29,13 +29,16 @@ export class QueueGrowth {
     this.#served += count;
   }
 
-  /** The queue has passed on all that it can for now. */
-  endTurn(now: number, isEmpty: boolean): void {
+  /**
+   * The queue has passed on all that it can for now. The callers of `returning` commands in the log may call again once
+   * they have their results, which lengthens the queue and is no flood.
+   */
+  endTurn(now: number, isEmpty: boolean, returning: number): void {
     if (isEmpty) {
       this.#isFlooded = false;
       this.#burst = null;
     } else if (this.#burst !== null && now >= this.#burst.endsAt) {
-      this.#burst.counts = { joined: this.#joined, served: this.#served };
+      this.#burst.counts = { joined: this.#joined + returning, served: this.#served };
       this.#burst = null;
     }
   }

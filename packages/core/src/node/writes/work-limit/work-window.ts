@@ -70,6 +70,7 @@ export class WorkWindow {
   #assumedMs = 0;
   /** Whether the last request for room had to wait. */
   #isFull = false;
+  #hasHeldBack = false;
   #idleBudgetMs = 0;
   readonly #parts: WorkWindowParts;
 
@@ -86,6 +87,16 @@ export class WorkWindow {
     return this.#isFull;
   }
 
+  /** Whether the window has been full since the queue was last empty. */
+  get hasHeldBack(): boolean {
+    return this.#hasHeldBack && this.isInUse;
+  }
+
+  /** How many commands this node has in the log. */
+  get entries(): number {
+    return this.costs.all.reduce((sum, cost) => sum + cost.unapplied, 0);
+  }
+
   /** Whether ordinary commands need `room`. */
   get isInUse(): boolean {
     return this.#parts.options.limitApplyBacklog === true && !this.#parts.hasUnboundedWriter();
@@ -93,32 +104,46 @@ export class WorkWindow {
 
   /** How much work this node may add for a call that has used this share of its timeout; null if it has to wait. */
   room(timeoutMs: number, usedShare: number): Room | null {
-    const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
-    const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
-    const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
-    const leastMs = leastCommits * commitMs;
-    const fullMs = Math.max(usualMs, leastMs);
-    this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
-    let entries = 0;
-    let ownMs = 0;
-    for (const cost of this.costs.all) {
-      entries += cost.unapplied;
-      ownMs += cost.unapplied * this.#msOf(cost);
-    }
-    const levelMs = usualMs * (level.first + (level.last - level.first) * usedShare);
-    const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
-    const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
+    const { ownMs, limitMs, commitMs } = this.#usage(timeoutMs, usedShare);
     const wasFull = this.#isFull;
     // Waiting until half of the window is free keeps the batches large, and each batch costs a sync. However slow the
     // commands are, the next command is committed while the previous one is applied.
-    this.#isFull = ownMs > limitMs / 2 && entries > 1;
+    this.#isFull = ownMs > limitMs / 2 && this.entries > 1;
     if (this.#isFull) {
+      this.#hasHeldBack = true;
       if (!wasFull) for (const cost of this.costs.all) cost.mark();
       return null;
     }
     const workedMs = wasFull ? this.costs.all.reduce((sum, cost) => sum + cost.msSinceMark, 0) : 0;
     if (wasFull) this.#correctCosts(workedMs, commitMs);
     return { maxMs: limitMs - ownMs, msOf: this.#msOf, hasWaited: workedMs > commitMs };
+  }
+
+  /** Whether these queued commands can all enter the log without waiting for the state machine. */
+  takesAll(calls: readonly { readonly cost: ApplyCost | null }[], timeoutMs: number): boolean {
+    if (this.#hasHeldBack) return false;
+    const { ownMs, limitMs } = this.#usage(timeoutMs, 0);
+    let leftMs = limitMs / 2 - ownMs;
+    return calls.every(({ cost }) => {
+      if (cost !== null) leftMs -= this.#msOf(cost);
+      return leftMs >= 0;
+    });
+  }
+
+  /** The work that this node has in the log, and the most work that it may have there. */
+  #usage(timeoutMs: number, usedShare: number): { ownMs: number; limitMs: number; commitMs: number } {
+    const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
+    const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
+    const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
+    const leastMs = leastCommits * commitMs;
+    const fullMs = Math.max(usualMs, leastMs);
+    this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
+    const { entries } = this;
+    const ownMs = this.costs.all.reduce((sum, cost) => sum + cost.unapplied * this.#msOf(cost), 0);
+    const levelMs = usualMs * (level.first + (level.last - level.first) * usedShare);
+    const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
+    const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
+    return { ownMs, limitMs, commitMs };
   }
 
   /**
@@ -151,6 +176,7 @@ export class WorkWindow {
 
   queueEmptied(): void {
     this.#isFull = false;
+    this.#hasHeldBack = false;
     this.#idleBudgetMs = 0;
   }
 
