@@ -39,6 +39,11 @@ export class Callers {
   get why(): string | null {
     const { id } = this.#parts.replica;
     if (this.#claimant === null) {
+      const restored = this.ids.find((caller) => this.#parts.probes().of(caller).report?.held?.kind === 'restored');
+      if (restored !== undefined) {
+        const next = `stop this node, and restore the same backup on it; to start an empty cluster instead, stop ${restored}`;
+        return `has no data, and does not bootstrap a cluster, because ${restored} was restored from a backup and waits to join it: ${next}`;
+      }
       return this.isListening ? 'is checking that no existing cluster dials it, before it bootstraps one: wait' : null;
     }
     const next = `to take its place there, run replaceNode('${id}') on a member, or addNode('${id}') if it was removed`;

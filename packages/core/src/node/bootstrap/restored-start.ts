@@ -181,11 +181,12 @@ export class RestoredStart {
   /** Other members may have been restored from the backup too, and nothing tells this node which of them starts. */
   private withoutPeers(): Obstacle {
     const { options, targetStates } = this.parts;
-    const alone = 'restore one member with the option alone (raft restore --alone)';
+    // A member with peers starts by itself, so a second one that starts alone would make a second cluster.
+    const alone = 'If no member has peers, restore one member with the option alone (raft restore --alone)';
     const reason =
       options.join.length > 0
-        ? `is waiting to join a member that has started the cluster from it: ${targetStates()}. If no member has peers, ${alone}`
-        : `does not start a cluster alone, because the backup has other members, which may have been restored too: give it peers or join, or ${alone}`;
+        ? `is waiting to join a member that has started the cluster from it: ${targetStates()}. ${alone}`
+        : `does not start a cluster alone, because the backup has other members, which may have been restored too: give it join with the address of a member that has peers or runs already. ${alone}`;
     return { reason, isConflict: false };
   }
 

@@ -80,7 +80,7 @@ describe('after a restore on every member', () => {
     const [a] = await Promise.all([...'abc'].map((id) => listening(cluster, id)));
     await after(3_000);
     expect(leadersOf(cluster)).toEqual([]);
-    expect(a.why()).toContain('give it peers or join, or restore one member with the option alone');
+    expect(a.why()).toMatch(/give it join .* If no member has peers, restore one member with the option alone/);
     for (const id of 'bc') await a.addNode(...placeOf(id));
     expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
   });
@@ -127,6 +127,21 @@ it('a restored node does not take one that is still joining for another cluster'
   await after(2_000);
   expect(c.leader).toBe('a');
   expect(b.why()).toContain('is c, which was restored, and has no cluster yet');
+});
+
+it('an empty first member starts no cluster while restored members wait to join it', async () => {
+  await using cluster = await restored();
+  const backedUp = cluster.storages.get('a');
+  cluster.storages.delete('a');
+  await Promise.all([...'bc'].map((id) => listening(cluster, id, { join: at('a') })));
+  const empty = await asFirst(cluster, 'a');
+  await expect(empty.apply({ add: 1 }, { timeoutMs: 3_000 })).rejects.toThrow();
+  expect(empty.why()).toContain('restore the same backup on it');
+  await empty.stop();
+  cluster.storages.set('a', backedUp);
+  await asFirst(cluster, 'a');
+  await untilMembers(cluster, 'c', 'a,b,c');
+  expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
 });
 
 it('the backup of a lone member starts without peers', async () => {
