@@ -30,7 +30,9 @@ interface Target {
 function problemOf({ code, message }: RaftError): string {
   if (code === 'RAFT_CLUSTER_MISMATCH') return `has another clusterId (${message})`;
   const isUnreachable = code === 'RAFT_CONNECTION_FAILED' || code === 'RAFT_CONNECTION_TIMEOUT';
-  return isUnreachable ? `is unreachable (${message})` : `cannot be joined (${message})`;
+  if (!isUnreachable) return `cannot be joined (${message})`;
+  const next = 'check that a member runs there with the same transport and TLS, and that this is not its admin port';
+  return `is unreachable (${message}): ${next}`;
 }
 
 /**

@@ -36,6 +36,7 @@ describe('a node with join', () => {
     const y = await cluster.start('y', { join: at('b') });
     await after(2_000);
     expect(b.why()).toContain(`b is waiting to join a cluster: ${at('a')} is unreachable`);
+    expect(b.why()).toContain('that this is not its admin port');
     expect(lines.filter(({ message }) => message.includes('is unreachable'))).toMatchObject([{ level: 'warn' }]);
     expect(y.why()).toContain('is b, which belongs to no cluster yet');
     const a = await cluster.start('a', { peers: [addressOf('a')] });
