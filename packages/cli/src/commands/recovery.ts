@@ -26,8 +26,9 @@ interface WithConfig {
 const configFlag = '-c, --config <file>';
 const configHelp = 'the configuration file of the node, which must be stopped; or use --dir';
 
-const othersRestore = 'Restore the same backup on its peers, or add them empty';
-const othersJoin = 'It leads a new cluster: let the other members join it, and restore none of them with --alone';
+const othersRestore = 'Restore the same backup on its peers, or start them empty, with join or the registry';
+const othersJoin =
+  'It leads a new cluster: give every other member join with its address, also one that has peers, and restore none of them with --alone';
 
 /** The same command, repeated on every member, would otherwise make a cluster of each. */
 function requireNoOthers({ node_id: id, peers, join, discovery }: ResolvedConfig): void {
@@ -144,7 +145,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         invocation.print.one(
           'recovery',
           report,
-          `${config.node_id} is a cluster of one: start it${report.externalState ? ' with its database' : ''}, and add empty nodes`,
+          `${config.node_id} is a cluster of one: start it${report.externalState ? ' with its database' : ''}. Then start the others empty, with the registry or with join and its address, also those that have peers`,
         );
         return ExitCode.healthy;
       }),
