@@ -15,6 +15,8 @@ export interface AddressBookParts extends NodeContext {
    * configuration.
    */
   accepted(): readonly PeerAddress[];
+  /** The nodes at the addresses of `join`. */
+  targets(): readonly PeerAddress[];
   /**
    * The peers from the discovery registry; null without one. They supply addresses before there is a configuration, and
    * show first that a member has moved.
@@ -113,9 +115,14 @@ export class AddressBook {
    * peers.
    */
   syncPeers(): void {
-    const { replica, transport, accepted, options, discoveredPeers } = this.parts;
+    const { replica, transport, accepted, targets, options, discoveredPeers } = this.parts;
     const { members } = replica.configuration;
-    const listed = [...(members.length > 0 ? [] : accepted()), ...options.peers, ...(discoveredPeers?.nodes ?? [])];
+    const listed = [
+      ...(members.length > 0 ? [] : accepted()),
+      ...targets(),
+      ...options.peers,
+      ...(discoveredPeers?.nodes ?? []),
+    ];
     const wanted = new Map<string, PeerAddress>();
     for (const peer of members) wanted.set(peer.id, this.addressOf(peer));
     for (const peer of listed) if (!members.some(({ id }) => id === peer.id)) wanted.set(peer.id, peer);

@@ -71,10 +71,11 @@ export class Bootstrapper {
   constructor(private readonly parts: BootstrapperParts) {
     const { options, transport, admission } = parts;
     this.discoveredPeers = options.discovery === undefined ? null : this.makeDiscoveredPeers(options.discovery);
-    const accepted = (): readonly PeerAddress[] => [...this.formation.accepted, ...this.targets.peers];
+    const accepted = (): readonly PeerAddress[] => this.formation.accepted;
     this.members = new AddressBook({
       ...parts,
       accepted,
+      targets: () => this.targets.peers,
       discoveredPeers: this.discoveredPeers,
       hasCopy: (id) => this.contact.hasCopy(id),
       followedAt: (id) => this.contact.followedAt(id),

@@ -5,6 +5,7 @@ import type { Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { JoinResponse, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { isSamePlace } from './discovered-peers.js';
 import { RecentAnswer } from './recent-answer.js';
 
 export interface JoinTargetsParts extends ContextWith<'peerRpc'> {
@@ -38,6 +39,9 @@ function problemOf({ code, message }: RaftError): string {
 /**
  * The option `join`: a node without a cluster finds out who is at these addresses, and asks one of those members to
  * have it added. Its probe has been answered by then, so that member can dial it.
+ *
+ * A member goes on probing the addresses, as it does those of `peers`. The first member may return there without its data
+ * after it was removed, and must then hear of this cluster: see `Callers`.
  */
 export class JoinTargets {
   readonly #targets: readonly Target[];
@@ -64,7 +68,6 @@ export class JoinTargets {
   /** The nodes to dial. The list may have this node's own address, so that all members can share it. */
   get peers(): readonly PeerAddress[] {
     const { replica } = this.#parts;
-    if (replica.hasCluster) return [];
     return this.#targets.flatMap(({ id, place }) => (id === null || id === replica.id ? [] : { id, ...place }));
   }
 
@@ -87,9 +90,10 @@ export class JoinTargets {
 
   poll(now: number): void {
     const { replica, probes } = this.#parts;
-    if (replica.hasCluster) return;
     for (const target of this.#targets) {
-      const isSettled = target.id !== null && probes().of(target.id).hasResponded;
+      const { id, place } = target;
+      const isMembers = replica.configuration.members.some((member) => isSamePlace(member, place));
+      const isSettled = isMembers || id === replica.id || (id !== null && probes().of(id).hasResponded);
       if (!isSettled && now >= target.nextAt) void this.#identify(target);
     }
   }

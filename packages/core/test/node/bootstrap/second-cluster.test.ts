@@ -62,6 +62,29 @@ describe('an empty node whose peers list only itself', () => {
     expect(wiped.why()).toContain("replaceNode('a')");
   });
 
+  it.each([
+    ['removed', (cluster) => cluster.node('b').removeNode('a')],
+    [
+      'left out by a recovery',
+      async (cluster) => {
+        await cluster[Symbol.asyncDispose]();
+        await RaftNode.recoverCluster({ storage: cluster.storages.get('b'), nodeId: 'b', clock });
+        await listening(cluster, 'b', { join: at('a') });
+      },
+    ],
+  ])('takes no write after it was %s, while a member has its address in join', async (_, leaveOut) => {
+    await using cluster = await grown('bc');
+    await cluster.node('a').stop({ graceful: false });
+    cluster.storages.delete('a');
+    await leaveOut(cluster);
+    await after(3_000);
+    const wiped = await asFirst(cluster, 'a');
+    await after(3_000);
+    expect(wiped.why()).toContain('does not bootstrap a cluster');
+    await cluster.node('b').addNode(...placeOf('a'));
+    expect((await wiped.apply({ add: 1 })).value).toBe(101);
+  });
+
   it('takes its old place once it is replaced', async () => {
     await using cluster = await grown('bc');
     await cluster.node('a').stop({ graceful: false });
@@ -94,6 +117,14 @@ describe('after a restore on every member', () => {
     }
     await untilMembers(cluster, 'c', 'b,c,z');
     expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
+  });
+
+  it('the one with peers follows one that was restored alone', async () => {
+    await using cluster = await restored('bc', 'a', (id) => ({ alone: id === 'b' }));
+    await listening(cluster, 'b', { join: at('a') });
+    await after(1_000);
+    await Promise.all([asFirst(cluster, 'a'), listening(cluster, 'c', { join: at('a') })]);
+    for (const id of 'ab') await untilMembers(cluster, id, 'a,b,c');
   });
 
   it('members that all have join wait', async () => {
