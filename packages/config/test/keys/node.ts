@@ -15,6 +15,7 @@ type NodeKeys = Pick<
   | 'app_url'
   | 'zone'
   | 'peers'
+  | 'join'
   | 'bootstrap_expect'
 >;
 
@@ -74,6 +75,14 @@ export const node: Observations<NodeKeys> = {
     async () => {
       const leader = await (await Cluster.of(3)).leader();
       expect(leader.clusterInfo().nodes.map(({ id }) => id)).toEqual(['a', 'b', 'c']);
+    },
+  ],
+  join: [
+    'the node becomes a member of the cluster at that address',
+    async () => {
+      const cluster = await Cluster.of(1);
+      const joined = await cluster.add({ node_id: 'b', bind_port: 2, advertise_addr: 'memory', join: ['memory:1'] });
+      await until(() => joined.leader === 'a' && joined.clusterInfo().totalNodes === 2);
     },
   ],
   bootstrap_expect: [

@@ -255,7 +255,9 @@ export const raft: Observations<RaftConfig> = {
         [3, 2],
       ] as const) {
         const storage = new WatchedStorage();
-        const leader = await (await Cluster.of(1, { raft: { replication_batch_size } }, { storage })).leader();
+        // The records of the replay check would count as writes.
+        const raft = { replication_batch_size, check_replay: false };
+        const leader = await (await Cluster.of(1, { raft }, { storage })).leader();
         await leader.apply(0);
         const before = storage.writes.length;
         await leader.applyMany([1, 2, 3, 4, 5, 6]);

@@ -52,7 +52,9 @@ export const storage: Observations<Omit<StorageConfig, 'sqlite' | 'level' | 'roc
     'no write has more entries',
     async () => {
       const store = new WatchedStorage();
-      const leader = await (await Cluster.of(1, { storage: { max_batch_size: 2 } }, { storage: store })).leader();
+      // The records of the replay check would count as writes.
+      const settings = { storage: { max_batch_size: 2 }, raft: { check_replay: false } };
+      const leader = await (await Cluster.of(1, settings, { storage: store })).leader();
       await leader.apply(0);
       const before = store.writes.length;
       await leader.applyMany([1, 2, 3, 4, 5, 6]);
