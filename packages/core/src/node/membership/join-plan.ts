@@ -4,8 +4,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';
-import { isLoopbackHost } from '../../util/hosts.js';
-import { isRemote } from '../../util/loopback.js';
+import { isLoopback, isRemote } from '../../util/loopback.js';
 import { statusOf } from '../loop/failure-detector.js';
 import { type Plan, planAdd } from './changes.js';
 
@@ -21,16 +20,18 @@ export function planJoin(node: PeerAddress, replica: Replica): Plan {
   };
 }
 
+const isLocal = (node: PeerAddress): boolean => isLoopback(node) || node.address === 'localhost';
+
 function addressObstacle(node: PeerAddress, { members }: Configuration): string | null {
   const { id } = node;
   const namesake = members.find((member) => member.id === id);
   if (namesake !== undefined) {
     return `'${id}' is a member at ${placeText(namesake)}: correct the id, or run replaceNode('${id}') with the new address`;
   }
-  if (isLoopbackHost(node.address) && members.some(({ address }) => !isLoopbackHost(address))) {
+  if (isLocal(node) && !members.every(isLocal)) {
     return `'${id}' gives the loopback address ${placeText(node)}, at which other machines cannot reach it: set advertiseAddress`;
   }
-  const local = isRemote(node) ? members.find(({ address }) => isLoopbackHost(address)) : undefined;
+  const local = isRemote(node) ? members.find(isLocal) : undefined;
   if (local !== undefined) {
     return `member '${local.id}' has the loopback address ${placeText(local)}, at which '${id}' cannot reach it: restart it with its address in peers, or run updateNode('${local.id}')`;
   }
