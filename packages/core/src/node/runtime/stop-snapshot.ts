@@ -51,7 +51,7 @@ export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, tim
   );
 }
 
-/** Calls `giveUp` once `progress` has stood still for `stalledMs`, or after `longestMs`. */
+/** Calls `giveUp` once `progress` has not changed for `stalledMs`, or after `longestMs`. */
 function whenStalled(clock: Clock, progress: () => number, giveUp: (reason: string) => void): Timer {
   const startedAt = clock.now();
   let last = { progress: progress(), at: startedAt };
