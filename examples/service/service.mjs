@@ -44,7 +44,7 @@ const logIn = (user) =>
 const app = express();
 // Keeps other sites' pages out. Behind a proxy, give rejectForeignHosts the names of your service.
 app.use(toExpress(compose(rejectForeignHosts(), rejectCrossSite())));
-const store = new RaftSessionStore(kv, { touchAfterMs: 60_000 });
+const store = new RaftSessionStore(kv);
 app.use(session({ store, secret, resave: false, saveUninitialized: false, cookie: { sameSite: 'lax' } }));
 
 /** @param {express.Request} request */

@@ -135,7 +135,7 @@ it("a session's renewal is urgent, so that it succeeds during an import", async 
   const session = { cookie: { originalMaxAge: null } };
   const keepAlive = vi.spyOn(kv, 'keepAlive');
   await new Promise((resolve) => store.set('id', session, resolve));
-  await new Promise((resolve) => store.touch('id', session, resolve));
+  await new Promise((resolve) => new RaftSessionStore(kv).touch('id', session, resolve));
   expect(keepAlive).toHaveBeenCalledOnce();
   expect(keepAlive.mock.calls[0][1]?.urgent).not.toBe(false);
 });
