@@ -1,5 +1,7 @@
-import { EntryBlock } from '../contracts/entry-block.js';
+import type { Configuration } from '../contracts/configuration.js';
+import { EntryBlock, EntryType } from '../contracts/entry-block.js';
 import type { KeyValue, Storage } from '../contracts/storage.js';
+import { decodeConfiguration } from '../log/configuration.js';
 import { indexIn, logEnd, logKey, logStart } from './keys.js';
 import { isCorruption } from './record.js';
 
@@ -39,6 +41,21 @@ export async function inspectLog(storage: Storage, from: number, end: number): P
   }
   if (records.length === pageRecords) return { next, bytes, damaged: null };
   return { next: end + 1, bytes, damaged: next > end ? null : { first: next, last: end } };
+}
+
+/** The last configuration in the intact records from entry `from` on, whatever gaps they have. */
+export async function lastConfigurationFrom(storage: Storage, from: number): Promise<Configuration | undefined> {
+  let found: Configuration | undefined;
+  for (let next = from; ; ) {
+    const records = await readPage(storage, logKey(next));
+    for (const { key, value } of records) {
+      const block = decoded(key, value);
+      const entry = block?.has(EntryType.config) && block.entries().findLast(({ type }) => type === EntryType.config);
+      if (entry) found = decodeConfiguration(entry.data);
+    }
+    if (records.length < pageRecords) return found;
+    next = indexIn(records.at(-1)!.key) + 1;
+  }
 }
 
 /** A page from the record that holds `index` on. In a scan, that record begins at `index`, and one read is enough. */

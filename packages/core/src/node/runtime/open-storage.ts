@@ -3,6 +3,7 @@ import { type Boot, checkIdentity, drawName, type Identity, nextBoot, writeIdent
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
 import { corruptRecord, setRecord } from '../../disk/record.js';
+import { lastConfigurationFrom } from '../../disk/verify-log.js';
 import { memberOf } from '../../log/configuration.js';
 import { having } from '../../util/optional-methods.js';
 import { nothingPromised } from '../bootstrap/formation-ballots.js';
@@ -21,7 +22,7 @@ export async function openData(
   const { log, damaged, forgot } = state;
   if (state.identity !== null) checkIdentity(state.identity, options);
   if (!log.isWhole || forgot) {
-    if (isAlone(state, options)) throw corruptRecord(storage, damaged[0] ?? `log entry ${log.lastIndex + 1}`);
+    if (await isAlone(state, options)) throw corruptRecord(storage, damaged[0] ?? `log entry ${log.lastIndex + 1}`);
     const last = log.lastIndex;
     if (parts.hasDiverged === true && damaged.length === 0 && !forgot) {
       logger.warn(
@@ -45,9 +46,15 @@ export async function openData(
 }
 
 /** Whether there is no peer to repair the data from. */
-function isAlone({ members }: StoredState, { nodeId, peers }: NodeOptions): boolean {
-  const known = members.length > 0 ? members : peers;
-  return known.length > 0 && known.every(({ id }) => id === nodeId);
+async function isAlone({ members, log, forgot }: StoredState, options: NodeOptions): Promise<boolean> {
+  const isOnlyMember = (known: readonly { readonly id: string }[]): boolean =>
+    known.length > 0 && known.every(({ id }) => id === options.nodeId);
+  if (!isOnlyMember(members.length > 0 ? members : options.peers)) return false;
+  // It no longer knows where its log ended, so nothing would keep it from leading the cluster of its intact entries.
+  if (forgot) return true;
+  // The cluster may have grown in the entries that follow the damage.
+  const later = await lastConfigurationFrom(options.storage, log.lastIndex + 1);
+  return later === undefined || isOnlyMember(later.members);
 }
 
 function newIdentity({ identity, log, forgot }: StoredState, options: NodeOptions): Identity {

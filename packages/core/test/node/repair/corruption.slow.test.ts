@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyValue, Storage } from '../../../src/index.js';
-import { TestCluster, until } from '../support/cluster.js';
+import { addressOf, TestCluster, until } from '../support/cluster.js';
+import { at, grown, untilMembers } from '../support/growing.js';
 
 const three = ['a', 'b', 'c'];
 /** A member that has lost its hard state returns as a learner, and votes again after this time. */
@@ -61,8 +62,8 @@ const harmsOfSnapshots: Readonly<Record<string, Harm>> = {
   'bytes of the snapshot missing': removed('d', last),
 };
 
-async function harmed(cluster: TestCluster, harm: Harm): Promise<string> {
-  const { nodeId: id } = await cluster.follower();
+async function harmed(cluster: TestCluster, harm: Harm, member?: string): Promise<string> {
+  const id = member ?? (await cluster.follower()).nodeId;
   await cluster.node(id).stop({ graceful: false });
   const storage = cluster.storages.get(id)!;
   await storage.open();
@@ -98,6 +99,44 @@ describe('a corrupt follower is repaired by the others', () => {
     for (let i = 0; i < 50; i++) await (await cluster.leader()).apply({ add: 1 });
     await until(() => [...cluster.nodes.values()].every((node) => node.stats().firstLogIndex > 1));
     await isWell(cluster, await harmed(cluster, harm), 50);
+  });
+});
+
+describe('the first member of a cluster that has grown', () => {
+  const second = (records: KeyValue[]): KeyValue | undefined => records[1];
+  const alone = { peers: [addressOf('a')] };
+
+  it.each([
+    ['flipped', flipped('l', second)],
+    ['missing', removed('l', second)],
+  ])('is repaired by the others if a log record from before the growth is %s', async (_, harm) => {
+    await using cluster = await grown('bc', promoting);
+    await harmed(cluster, harm, 'a');
+    await until(() => ['b', 'c'].some((id) => cluster.node(id).isLeader));
+    await cluster.node('b').apply({ add: 1 });
+    const node = await cluster.start('a', alone);
+    await untilMembers(cluster, 'a', 'a,b,c');
+    expect((await node.read('total')).value).toBe(101);
+  });
+
+  it('does not lead the cluster of its intact entries while the others are away', async () => {
+    await using cluster = await grown('bc', promoting);
+    for (const id of 'bc') await cluster.node(id).stop({ graceful: false });
+    await harmed(cluster, flipped('l', second), 'a');
+    const node = await cluster.start('a', alone);
+    await expect(node.apply({ add: 1 }, { timeoutMs: 1_500 })).rejects.toThrow();
+    await expect(node.read('total', { timeoutMs: 100 })).rejects.toThrow();
+    expect(node.isLeader).toBe(false);
+    for (const id of 'bc') await cluster.start(id, { join: at('a') });
+    await untilMembers(cluster, 'a', 'a,b,c');
+    expect((await node.read('total')).value).toBe(100);
+  });
+
+  it('refuses to start if it is alone again', async () => {
+    await using cluster = await grown('b', promoting);
+    await cluster.node('a').removeNode('b');
+    await harmed(cluster, flipped('l', second), 'a');
+    await expect(cluster.start('a', alone)).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
   });
 });
 
