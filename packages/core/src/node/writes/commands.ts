@@ -48,18 +48,22 @@ export function bytesToPropose<C>(received: ReceivedCommand<C>, options: Command
   return isFit ? received.bytes! : encodeCommand(received.command, options);
 }
 
+/** Whether `checkCommand` has nothing to check. */
+export function acceptsEveryCommand<C>({ stateMachine, code }: CommandOptions<C>): boolean {
+  if (!isMethod(stateMachine.apply) || isMethod(stateMachine.validate) || isMethod(stateMachine.versionOf))
+    return false;
+  return code.own.commandTypes?.[wholeMachine] === undefined;
+}
+
 /**
  * Runs the state machine's `validate` on a command as `apply` would get it. Returns the version and command type that
  * every member must support.
  */
-export function checkCommand<C>(
-  original: C,
-  data: Uint8Array,
-  { codec, stateMachine, hooks, code }: CommandOptions<C>,
-): number | CommandNeeds {
+export function checkCommand<C>(original: C, data: Uint8Array, options: CommandOptions<C>): number | CommandNeeds {
+  if (acceptsEveryCommand(options)) return 1;
+  const { codec, stateMachine, hooks, code } = options;
   if (!isMethod(stateMachine.apply)) throw new RaftError('RAFT_INVALID_COMMAND', withoutApply);
   const listsTypes = code.own.commandTypes?.[wholeMachine] !== undefined;
-  if (!isMethod(stateMachine.validate) && !isMethod(stateMachine.versionOf) && !listsTypes) return 1;
   let prefix = '';
   try {
     const ofPart = hooks.check?.(original) as CommandNeeds | undefined;

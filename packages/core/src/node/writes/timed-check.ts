@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { RaftError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import type { NodeOptions } from '../context/context.js';
-import { checkCommand } from './commands.js';
+import { acceptsEveryCommand, checkCommand } from './commands.js';
 
 /** Longer than a client repeats a call by default. A starved CPU may have recovered after it. */
 const rememberMs = 60_000;
@@ -25,6 +25,8 @@ const hashOf = (data: Uint8Array): string => createHash('sha256').update(data).d
  * remembered, because a client leaves a blocked member before it has the answer, and comes back with the same command.
  */
 export function timedCheck<C>(command: C, data: Uint8Array, options: NodeOptions<C>): number | CommandNeeds {
+  // Spares two readings of the clock.
+  if (acceptsEveryCommand(options)) return 1;
   const { clock, electionTimeoutMinMs } = options;
   const startedAt = clock.now();
   const same = rejectedBy.get(options)?.find(({ bytes, hash, until }) => {
