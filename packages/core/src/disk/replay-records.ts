@@ -1,6 +1,8 @@
+import { Buffer } from 'node:buffer';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import type { RaftLog } from '../log/raft-log.js';
 import { replayEnd, replayKey } from './keys.js';
+import { unpackOutcomes } from './outcome-list.js';
 import { decodeRecord, isCorruption, setRecord } from './record.js';
 
 const pageRecords = 1_000;
@@ -16,15 +18,28 @@ export interface ReplayRecord {
   readonly digests?: Readonly<Record<string, string>>;
 }
 
-/** A `ReplayRecord` before it is written. `outcomes` has each entry's index and outcome in turn, which spares an array per command. */
-export interface FlatReplayRecord extends Omit<ReplayRecord, 'outcomes'> {
-  readonly outcomes: readonly number[];
+/** A `ReplayRecord` before it is written, with the bytes of an `OutcomeList`. */
+export interface PackedReplayRecord extends Omit<ReplayRecord, 'outcomes'> {
+  readonly packed: Buffer;
 }
 
-export function setReplayRecord({ outcomes: flat, ...rest }: FlatReplayRecord): BatchOp {
-  const outcomes: [number, number][] = [];
-  for (let i = 0; i < flat.length; i += 2) outcomes.push([flat[i]!, flat[i + 1]!]);
-  return setRecord(replayKey(rest.index), { ...rest, outcomes } satisfies ReplayRecord);
+/** A record on disk. It has its outcomes either as pairs, or as base64 in `packed`. */
+interface StoredReplayRecord extends ReplayRecord {
+  readonly packed?: string;
+}
+
+/** @param as `pairs` takes four times the bytes, and is the only form that 0.13.0 checks */
+export function setReplayRecord({ packed, ...rest }: PackedReplayRecord, as: 'pairs' | 'packed'): BatchOp {
+  const record: StoredReplayRecord =
+    as === 'pairs'
+      ? { ...rest, outcomes: unpackOutcomes(packed, rest.index) }
+      : { ...rest, outcomes: [], packed: packed.toString('base64') };
+  return setRecord(replayKey(rest.index), record);
+}
+
+function unpacked({ packed, ...record }: StoredReplayRecord): ReplayRecord {
+  if (packed === undefined) return record;
+  return { ...record, outcomes: unpackOutcomes(Buffer.from(packed, 'base64'), record.index) };
 }
 
 /** Removes the records up to `index`, or all of them. */
@@ -43,11 +58,12 @@ export async function readReplayRecords(storage: Storage, log: RaftLog): Promise
     for (let start: Uint8Array = replayKey(0); ; ) {
       const page = await storage.getRange(start, replayEnd, { limit: pageRecords });
       for (const { value } of page) {
-        const record = decodeRecord<ReplayRecord>(value);
+        const record = decodeRecord<StoredReplayRecord>(value);
         found ??= [];
         // Skip a record whose index and term are not in the log: its entry was lost to corruption, or replaced in a
         // recovery.
-        if (record !== null && record.index > after && log.matches(record.index, record.term)) found.push(record);
+        if (record !== null && record.index > after && log.matches(record.index, record.term))
+          found.push(unpacked(record));
       }
       if (page.length < pageRecords) return found;
       start = Buffer.concat([page.at(-1)!.key, Buffer.alloc(1)]);

@@ -52,7 +52,7 @@ export class ReplayGuard {
    */
   hasKeptRejection = false;
   private readonly check: ReplayCheck;
-  /** Whether records have `sortedOutcome`. Not if 0.13.0 would check them, because it knows only `outcome`. */
+  /** Whether records are packed and have `sortedOutcome`. Not if 0.13.0 would check them, because it knows neither. */
   private readonly recordsSorted: boolean;
   private recorder: ReplayRecorder | null;
   /** True while entries without records are replayed, and so no record may be written: see `applied`. */
@@ -78,12 +78,15 @@ export class ReplayGuard {
     const digests = (): Readonly<Record<string, string>> => runner.digests();
     const end = { index: log.lastIndex, term: log.lastTerm };
     this.check = new ReplayCheck({ options, digests }, records ?? [], records === null ? end : null);
-    const snapshotIndex = (): number => log.snapshot?.index ?? 0;
-    this.recorder = options.checkReplay ? new ReplayRecorder({ options, digests, snapshotIndex, onFailure }) : null;
     runner.wasRejected = (index) => this.check.wasRejected(index);
     // 0.13.0 kept no records for a class without a digest, so its log may hold acknowledged commands of any type.
     const hasDigest = isMethod(options.stateMachine.digest);
     this.recordsSorted = !hasDigest && !options.code.isDeclared;
+    const form = this.recordsSorted ? 'packed' : 'pairs';
+    const snapshotIndex = (): number => log.snapshot?.index ?? 0;
+    this.recorder = options.checkReplay
+      ? new ReplayRecorder({ options, form, digests, snapshotIndex, onFailure })
+      : null;
     runner.wasAppliedBefore = (entry) =>
       entry.index <= this.check.through || (hasDigest && this.check.isUnrecorded(entry));
   }

@@ -1,6 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { BatchOp } from '../../contracts/storage.js';
-import { type FlatReplayRecord, removeReplayRecords, setReplayRecord } from '../../disk/replay-records.js';
+import { OutcomeList } from '../../disk/outcome-list.js';
+import { type PackedReplayRecord, removeReplayRecords, setReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { NodeOptions } from '../context/context.js';
@@ -20,6 +21,7 @@ const busyIntervalMs = 10;
 
 export interface ReplayRecorderParts {
   readonly options: NodeOptions;
+  readonly form: 'pairs' | 'packed';
   /** The index of the latest snapshot. */
   snapshotIndex(): number;
   digests(): Readonly<Record<string, string>>;
@@ -35,12 +37,12 @@ export interface ReplayRecorderParts {
  * in the batch that writes a new one.
  */
 export class ReplayRecorder {
-  private outcomes: number[] = [];
+  private readonly outcomes = new OutcomeList();
   /** The newest record, while it lacks its digests. */
-  private undigested: FlatReplayRecord | null = null;
+  private undigested: PackedReplayRecord | null = null;
   private term = 0;
   /** Records that wait for a write, by index. */
-  private readonly waiting = new Map<number, FlatReplayRecord>();
+  private readonly waiting = new Map<number, PackedReplayRecord>();
   private writing: Promise<void> | null = null;
   private removedTo = 0;
   private digestMs = 0;
@@ -57,7 +59,7 @@ export class ReplayRecorder {
   }
 
   add({ index, term }: LogPosition, outcome: number): void {
-    this.outcomes.push(index, outcome);
+    this.outcomes.add(index, outcome);
     this.term = term;
     this.callsSinceTick++;
   }
@@ -67,7 +69,7 @@ export class ReplayRecorder {
    * budget. Call it after a batch of entries, before the state changes again.
    */
   recordSoon(): void {
-    if (this.outcomes.length === 0) return;
+    if (this.outcomes.isEmpty) return;
     const now = this.parts.options.clock.now();
     // A tick that finds an entry half applied can take no digest, so the next batch does.
     if (this.isBusy && this.undigested === null && now - this.recordedAt < busyIntervalMs) return;
@@ -90,9 +92,8 @@ export class ReplayRecorder {
    * state is exactly that after the last entry given to `add`.
    */
   private record(mayDigest: boolean): void {
-    if (this.outcomes.length > 0) {
-      this.undigested = { index: this.outcomes.at(-2)!, term: this.term, outcomes: this.outcomes };
-      this.outcomes = [];
+    if (!this.outcomes.isEmpty) {
+      this.undigested = { index: this.outcomes.lastIndex, term: this.term, packed: this.outcomes.take() };
       this.waiting.set(this.undigested.index, this.undigested);
     }
     if (this.undigested !== null && mayDigest && this.digestBudget.hasTime) {
@@ -107,7 +108,7 @@ export class ReplayRecorder {
    * replayed.
    */
   forget(): void {
-    this.outcomes = [];
+    this.outcomes.take();
     this.undigested = null;
     this.waiting.clear();
   }
@@ -128,8 +129,8 @@ export class ReplayRecorder {
 
   private write(): void {
     if (this.writing !== null || this.waiting.size === 0) return;
-    const { options, snapshotIndex, onFailure } = this.parts;
-    const ops: BatchOp[] = Array.from(this.waiting.values(), setReplayRecord);
+    const { options, form, snapshotIndex, onFailure } = this.parts;
+    const ops: BatchOp[] = Array.from(this.waiting.values(), (record) => setReplayRecord(record, form));
     this.waiting.clear();
     if (snapshotIndex() > this.removedTo) {
       this.removedTo = snapshotIndex();
