@@ -66,22 +66,25 @@ it("a command that a new leader has overwritten is repeated before the session's
     expect(cluster.applied.a.slice(-2)).toEqual([100, 101]);
   }));
 
-it('a queued command whose first attempt may have been applied is never rejected as overloaded', () =>
-  withCluster({ maxInflightBytes: 80_000, maxMemoryBytes: 2 ** 24 }, async (cluster, { a, b }) => {
-    const session = b.session();
-    const calls = [];
-    for (const n of range(200)) {
-      calls.push(outcomeOf(session.apply({ n, ms: 50, pad: 'x'.repeat(5_000) }, { timeoutMs: 3_000 })));
-      // A cluster that applies nothing counts as stalled, and not as overloaded.
-      if (n % 5 === 0) void outcomeOf(a.apply({}, { urgent: true }));
-      // The leader appends a batch, but `b` does not learn of that, and queues the batch again.
-      cluster.isDropped = ({ type }) => n >= 100 && n < 115 && type === 'proposeResponse';
-      // The leader is then short of memory, so the batch stays in the queue until it is late.
-      cluster.member('a').queuedBytes = n >= 110 && n < 160 ? 0.92 * 2 ** 24 : 0;
-      await cluster.after(20);
-    }
-    const outcomes = await Promise.all(calls);
-    await b.barrier({ timeoutMs: 60_000 });
-    expect(outcomes).toContain('RAFT_OVERLOADED');
-    expect(cluster.applied.b.filter((n) => outcomes[n] === 'RAFT_OVERLOADED')).toEqual([]);
-  }));
+it.each([{}, { limitApplyBacklog: false }])(
+  'a queued command whose first attempt may have been applied is never rejected as overloaded, with %j',
+  (limit) =>
+    withCluster({ ...limit, maxInflightBytes: 80_000, maxMemoryBytes: 2 ** 24 }, async (cluster, { a, b }) => {
+      const session = b.session();
+      const calls = [];
+      for (const n of range(200)) {
+        calls.push(outcomeOf(session.apply({ n, ms: 50, pad: 'x'.repeat(5_000) }, { timeoutMs: 3_000 })));
+        // A cluster that applies nothing counts as stalled, and not as overloaded.
+        if (n % 5 === 0) void outcomeOf(a.apply({}, { urgent: true }));
+        // The leader appends a batch, but `b` does not learn of that, and queues the batch again.
+        cluster.isDropped = ({ type }) => n >= 100 && n < 115 && type === 'proposeResponse';
+        // The leader is then short of memory, so the batch stays in the queue until it is late.
+        cluster.member('a').queuedBytes = n >= 110 && n < 160 ? 0.92 * 2 ** 24 : 0;
+        await cluster.after(20);
+      }
+      const outcomes = await Promise.all(calls);
+      await b.barrier({ timeoutMs: 60_000 });
+      expect(outcomes).toContain('RAFT_OVERLOADED');
+      expect(cluster.applied.b.filter((n) => outcomes[n] === 'RAFT_OVERLOADED')).toEqual([]);
+    }),
+);
