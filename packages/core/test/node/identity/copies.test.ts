@@ -443,27 +443,51 @@ it.each([
   },
 );
 
-it('an old copy is stopped by the only witness, which knows neither the relay nor its own leader', async () => {
-  await using sites = await Sites.form();
-  sites.network.drops = (_, to, message) => to === 'c.live' && 'blocks' in message && message.blocks.length > 0;
-  for (const id of 'de') {
-    await sites.start('live', id, { peers: [] });
-    await sites.members.a!.node.addNode(id, `${id}.live`, 7000);
+describe('an old copy is stopped by a witness that has missed the addition of the relay', () => {
+  /** Five members, of which c knows only three. Returns an old copy of b, whose later boot only a and c know. */
+  async function withLaggingWitness(sites: Sites) {
+    sites.network.drops = (_, to, message) => to === 'c.live' && 'blocks' in message && message.blocks.length > 0;
+    for (const id of 'de') {
+      await sites.start('live', id, { peers: [] });
+      await sites.members.a!.node.addNode(id, `${id}.live`, 7000);
+    }
+    await after(3_000);
+    const old = await copyOf(sites.members.b!.storage);
+    await sites.stop(sites.members.d!, sites.members.e!);
+    await sites.restart('b');
+    await after(1_500);
+    return old;
   }
-  await after(3_000);
-  const old = await copyOf(sites.members.b!.storage);
-  // Only a and c learn of the later boot.
-  await sites.stop(sites.members.d!, sites.members.e!);
-  await sites.restart('b');
-  await after(1_500);
-  await sites.stop(sites.members.a!, sites.members.b!);
-  const added = await Promise.all([sites.restart('d'), sites.restart('e')]);
-  await until(() => added.some(({ node }) => node.isLeader));
-  // The relay's next regular probe shows that c has a leader.
-  await after(12_000);
-  const relay = added.find(({ node }) => !node.isLeader)!;
-  sites.network.isCut = (from, to) => [from, to].includes('b.live') && ![from, to].includes(`${relay.id}.live`);
-  const { node } = await sites.restart('b', { storage: old });
-  await after(3_000);
-  expect(node.why()).toContain('c has seen a newer boot');
+
+  it('and does not know its own leader', async () => {
+    await using sites = await Sites.form();
+    const old = await withLaggingWitness(sites);
+    await sites.stop(sites.members.a!, sites.members.b!);
+    const added = await Promise.all([sites.restart('d'), sites.restart('e')]);
+    await until(() => added.some(({ node }) => node.isLeader));
+    await after(12_000);
+    const relay = added.find(({ node }) => !node.isLeader)!;
+    sites.network.isCut = (from, to) => [from, to].includes('b.live') && ![from, to].includes(`${relay.id}.live`);
+    const { node } = await sites.restart('b', { storage: old });
+    await after(3_000);
+    expect(node.why()).toContain('c has seen a newer boot');
+  });
+
+  it('and follows a leader that the relay cannot reach', async () => {
+    await using sites = await Sites.form();
+    const old = await withLaggingWitness(sites);
+    await sites.restart('e');
+    await until(() => sites.members.e!.node.leader === 'a');
+    const isBetween = (one: string, other: string, ends: string[]) =>
+      ends.includes(`${one}.live`) && ends.includes(`${other}.live`);
+    await sites.stop(sites.members.b!);
+    sites.network.isCut = (...ends) =>
+      isBetween('a', 'd', ends) || (ends.includes('b.live') && !isBetween('b', 'd', ends));
+    await sites.restart('d');
+    await after(2_000);
+    expect(sites.members.c!.node.leader).toBe('a');
+    const { node } = await sites.restart('b', { storage: old });
+    await after(2_000);
+    expect(node.why()).toContain('c has seen a newer boot');
+  });
 });
