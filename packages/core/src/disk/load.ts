@@ -34,6 +34,8 @@ export interface StoredState {
    * log.
    */
   readonly isCorrupt: boolean;
+  /** An earlier start has begun to have the log repaired by other members, and the log still ends too early. */
+  readonly isRepairUnfinished?: boolean;
   /**
    * Whether the node may have forgotten its term, its vote or which entries it acknowledged. It must then rejoin under
    * a new incarnation (storage identity).
@@ -111,9 +113,9 @@ export class StoredStateReader {
     }
     const promised = promise !== undefined && isAfter(promise, tail) ? promise : tail;
     if (isAfter(promised, end)) log.promised = promised;
-    const wasCorrupt = identity.formerly.length > 0 || (promise?.index ?? 0) > end.index;
-    const isCorrupt = damaged.length > 0 || !log.isWhole || wasCorrupt;
-    return { ...found, hardState, isCorrupt, forgot: false };
+    const isRepairUnfinished = (promise?.index ?? 0) > end.index;
+    const isCorrupt = damaged.length > 0 || !log.isWhole || identity.formerly.length > 0 || isRepairUnfinished;
+    return { ...found, hardState, isCorrupt, isRepairUnfinished, forgot: false };
   }
 
   private async find<T>(key: Uint8Array, name: string): Promise<T | null | undefined> {

@@ -46,15 +46,16 @@ export async function openData(
 }
 
 /** Whether there is no peer to repair the data from. */
-async function isAlone({ members, log, forgot }: StoredState, options: NodeOptions): Promise<boolean> {
+async function isAlone(state: StoredState, options: NodeOptions): Promise<boolean> {
+  const { members, log, forgot, isRepairUnfinished } = state;
   const isOnlyMember = (known: readonly { readonly id: string }[]): boolean =>
     known.length > 0 && known.every(({ id }) => id === options.nodeId);
   if (!isOnlyMember(members.length > 0 ? members : options.peers)) return false;
   // It no longer knows where its log ended, so nothing would keep it from leading the cluster of its intact entries.
   if (forgot) return true;
-  // The cluster may have grown in the entries that follow the damage.
+  // The cluster may have grown in the entries that follow the damage. A repair deletes those before it has replaced them all.
   const later = await lastConfigurationFrom(options.storage, log.lastIndex + 1);
-  return later === undefined || isOnlyMember(later.members);
+  return later === undefined ? isRepairUnfinished !== true : isOnlyMember(later.members);
 }
 
 function newIdentity({ identity, log, forgot }: StoredState, options: NodeOptions): Identity {

@@ -132,6 +132,22 @@ describe('the first member of a cluster that has grown', () => {
     expect((await node.read('total')).value).toBe(100);
   });
 
+  it('goes on with a repair that has dropped the entries of the growth', async () => {
+    await using cluster = await grown('bc', promoting);
+    for (const id of 'bc') await cluster.node(id).stop({ graceful: false });
+    await harmed(cluster, flipped('l', second), 'a');
+    await cluster.start('a', alone);
+    const truncated: Harm = async (storage, records) => {
+      for (const { key } of records.filter(({ key }) => key[0] === 'l'.charCodeAt(0)).slice(1))
+        await storage.delete(key);
+    };
+    await harmed(cluster, truncated, 'a');
+    const node = await cluster.start('a', alone);
+    for (const id of 'bc') await cluster.start(id, { join: at('a') });
+    await untilMembers(cluster, 'a', 'a,b,c');
+    expect((await node.read('total')).value).toBe(100);
+  });
+
   it('refuses to start if it is alone again', async () => {
     await using cluster = await grown('b', promoting);
     await cluster.node('a').removeNode('b');
