@@ -17,9 +17,11 @@ const restMs = 250;
 /** A follower that has applied nothing for this long sends the leader a hash of its current state. */
 const quietMs = 1_000;
 
+type Response = { readonly isBehind: boolean } | null;
+
 export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'applied'> {
   readonly stateHashes: StateHashes;
-  readonly differingMembers: Pick<DifferingMembers, 'compared'>;
+  readonly differingMembers: Pick<DifferingMembers, 'compared' | 'members'>;
   /** The applied index; null while the state is changing. */
   idleAt(): number | null;
 }
@@ -31,22 +33,29 @@ export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'pee
  */
 export class ConsistencyCheck {
   private comparedAt = Number.NEGATIVE_INFINITY;
-  private isAsking = false;
+  /** A hash that the leader could not compare yet, because it had not applied that entry. */
+  private early: StateHash | undefined;
+  /**
+   * The indexes of the open polls of the voters, by the member whose hash has started each. With only one poll at a time,
+   * the frequent hashes of one member would displace the rare ones of another.
+   */
+  private readonly asking = new Map<string, number>();
+  /** By member, the index of the last hash that was fetched in place of one that this node had skipped. */
+  private readonly fetched = new Map<string, number>();
   /**
    * Differing command results are not logged again before this time, because two versions of an application may return
    * different results for as long as they run side by side.
    */
   private silentUntil = Number.NEGATIVE_INFINITY;
 
-  private quiet = { index: 0, dueAt: Number.POSITIVE_INFINITY };
+  private quiet = { index: 0, since: 0, dueAt: Number.POSITIVE_INFINITY };
 
   constructor(private readonly parts: ConsistencyCheckParts) {
     const { peerRpc } = parts;
     peerRpc.on('compare', (from, theirs: StateHash) => {
       const ours = this.hashAt(theirs.index);
-      const part = ours === undefined ? null : differenceOf(ours, theirs);
-      if (ours !== undefined) parts.differingMembers.compared(from.id, this.machinesThatDiffer(ours, theirs));
-      if (part !== null) this.findOut(theirs.index, part);
+      if (ours === undefined) this.compareEarlier(from.id, theirs.index);
+      else this.compare(from.id, ours, theirs);
       return { isBehind: ours === undefined && theirs.index > parts.applied.current };
     });
     peerRpc.on('checkpoint', (_, index: number) => this.hashAt(index));
@@ -60,11 +69,15 @@ export class ConsistencyCheck {
    * `restMs`.
    */
   reached(stateHash: StateHash): void {
-    const { replica, peerRpc, clock } = this.parts;
+    const { replica, peerRpc, clock, stateHashes } = this.parts;
     const { leader, id } = replica;
     if (leader === null || leader === id || clock.now() - this.comparedAt < restMs) return;
     this.comparedAt = clock.now();
-    peerRpc.ask(leader, 'compare', stateHash, () => {});
+    this.early = undefined;
+    peerRpc.ask(leader, 'compare', stateHash, (response: Response) => {
+      // A leader with a slower digest may always be behind, so a rare hash is sent until it has been compared.
+      if (response?.isBehind === true && stateHashes.schedule.periodMs > 1) this.early ??= stateHash;
+    });
   }
 
   /**
@@ -72,15 +85,17 @@ export class ConsistencyCheck {
    * reach the next index at which all members hash their state.
    */
   poll(now: number): void {
-    const { replica, peerRpc, applied, onFailure } = this.parts;
-    if (applied.current !== this.quiet.index) this.quiet = { index: applied.current, dueAt: now + quietMs };
+    const { replica, peerRpc, applied, stateHashes, onFailure } = this.parts;
+    if (this.early !== undefined) this.reached(this.early);
+    if (applied.current !== this.quiet.index) this.quiet = { index: applied.current, since: now, dueAt: now + quietMs };
     const { quiet } = this;
     if (now < quiet.dueAt || replica.leader === null || replica.leader === replica.id) return;
+    if (stateHashes.at(quiet.index) === undefined && now - quiet.since < stateHashes.idleDelayMs) return;
     quiet.dueAt = now + quietMs;
     try {
       const stateHash = this.hashAt(quiet.index);
       if (stateHash === undefined) return;
-      peerRpc.ask(replica.leader, 'compare', stateHash, (response: { readonly isBehind: boolean } | null) => {
+      peerRpc.ask(replica.leader, 'compare', stateHash, (response: Response) => {
         if (response?.isBehind !== true) quiet.dueAt = Number.POSITIVE_INFINITY;
       });
     } catch (error) {
@@ -93,22 +108,56 @@ export class ConsistencyCheck {
     return idleAt() === index ? stateHashes.current(index) : stateHashes.at(index);
   }
 
-  /** Collects the hashes of all voters, and sends the majority's value to all members. */
-  private findOut(index: number, part: Part): void {
+  private compare(member: string, ours: StateHash, theirs: StateHash): void {
+    const { replica, differingMembers } = this.parts;
+    const part = differenceOf(ours, theirs);
+    differingMembers.compared(member, this.machinesThatDiffer(ours, theirs));
+    if (part !== null) {
+      this.findOut(ours.index, part, member);
+      return;
+    }
+    // A majority may need this member, which may have skipped every index at which another one was found to differ.
+    for (const other of differingMembers.members) {
+      if (other === member || !replica.others().includes(other)) continue;
+      this.fetch(other, ours.index, (others) => {
+        if (differenceOf(ours, others) === 'state') this.findOut(ours.index, 'state', member);
+      });
+    }
+  }
+
+  /** A member with a shorter period sends hashes that this node has skipped, but it also has those that this node made. */
+  private compareEarlier(member: string, index: number): void {
+    const ours = this.parts.stateHashes.inPlaceOf(index);
+    if (ours === undefined || this.fetched.get(member) === ours.index) return;
+    this.fetch(member, ours.index, (theirs) => {
+      this.fetched.set(member, ours.index);
+      this.compare(member, ours, theirs);
+    });
+  }
+
+  private fetch(member: string, index: number, found: (theirs: StateHash) => void): void {
+    this.parts.peerRpc.ask(member, 'checkpoint', index, (theirs: StateHash | null) => {
+      if (theirs !== null) found(theirs);
+    });
+  }
+
+  /**
+   * Collects the hashes of all voters, and sends the majority's value to all members. `cause` is the member whose hash
+   * has led here.
+   */
+  private findOut(index: number, part: Part, cause: string): void {
     const { replica, peerRpc, clock, options, stateHashes } = this.parts;
-    if (this.isAsking || replica.leadership === null) return;
-    this.isAsking = true;
+    if (this.asking.has(cause) || [...this.asking.values()].includes(index) || replica.leadership === null) return;
+    this.asking.set(cause, index);
     const found = new Map<string, string | number>();
     const heard = (id: string, value: string | number | undefined): void => {
       if (value !== undefined && value !== '') found.set(id, value);
     };
     heard(replica.id, stateHashes.at(index)?.[part]);
     const others = replica.configuration.voters.filter((id) => id !== replica.id);
-    for (const id of others) {
-      peerRpc.ask(id, 'checkpoint', index, (theirs: StateHash | null) => heard(id, theirs?.[part]));
-    }
+    for (const id of others) this.fetch(id, index, (theirs) => heard(id, theirs[part]));
     clock.setTimer(() => {
-      this.isAsking = false;
+      this.asking.delete(cause);
       const finding = { index, part, agreed: agreeing(found, majority(others.length + 1)) };
       for (const id of replica.others()) peerRpc.ask(id, 'diverged', finding, () => {});
       this.heard(finding);
@@ -123,6 +172,8 @@ export class ConsistencyCheck {
     const { replica, clock, options, logger, onFailure, stateHashes } = this.parts;
     const right = agreed?.ids ?? null;
     const ours = stateHashes.at(index)?.[part] ?? '';
+    // The majority may lack only this node's hash, and a leader of 0.13.0 asks at any regular index.
+    if (right === null && part !== 'result' && stateHashes.inPlaceOf(index) !== undefined) stateHashes.schedule.urge();
     if (part === 'result' && clock.now() < this.silentUntil) return;
     if (part === 'result') this.silentUntil = clock.now() + repeatAfterMs;
     if (part === 'result' || right === null || ours === '' || ours === agreed?.value) {

@@ -26,6 +26,10 @@ export class DifferingMembers {
     });
   }
 
+  get members(): readonly string[] {
+    return this.#found.map(({ member }) => member);
+  }
+
   /**
    * Records the leader's comparison with a member. `machines` names the state machines that differ, and may be empty.
    */

@@ -4,14 +4,16 @@ import type { StateMachine } from '../../contracts/state-machine.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { digestOf } from '../config/machine-values.js';
 import type { StateHash } from '../loop/peer-payloads.js';
+import { DigestSchedule } from './digest-schedule.js';
 
-/** All members hash their state every this many entries. */
+/** The regular indexes, at which members may hash their state, are this many entries apart. */
 const spacing = 128;
 /** How many recent state hashes are kept, for comparison with members that lag slightly. */
 const remembered = 512;
 
-/** Hashes the applied log and state, at the same indexes on every member. */
+/** Hashes the applied log and state, at the regular indexes that `DigestSchedule` chooses. */
 export class StateHashes {
+  /** By regular index, its hash or, if that was skipped, the last one that was due. */
   private readonly recent = new Map<number, StateHash>();
   /** The hashes that `current` has made between the regular indexes. */
   private readonly partial = new Map<number, StateHash>();
@@ -19,15 +21,22 @@ export class StateHashes {
   /** Whether the checksum covers all entries since the last hash. */
   private isComplete = false;
   private due = spacing;
+  /** The last hash that was due. */
+  private latest: StateHash | undefined;
+  /** The latest regular index that got no hash. `current` can still make it while the state is at that index. */
+  private skipped: Omit<StateHash, 'state'> | undefined;
+  /** Of the last applied entry. */
+  private clusterTime = 0;
 
   constructor(
     private readonly stateMachine: Pick<StateMachine, 'digest'>,
     private readonly reached: (stateHash: StateHash) => void,
     private readonly partDigests: () => StateHash['parts'] = () => undefined,
     private readonly callDigest: <T>(read: () => T) => T = (read) => read(),
+    readonly schedule = new DigestSchedule({ now: () => 0 }),
   ) {}
 
-  /** The index of the next hash. A batch of applies must not cross it. */
+  /** The next regular index. A batch of applies must not cross it. */
   get next(): number {
     return this.due;
   }
@@ -40,7 +49,19 @@ export class StateHashes {
   }
 
   at(index: number): StateHash | undefined {
-    return this.recent.get(index) ?? this.partial.get(index);
+    const stateHash = this.recent.get(index);
+    return stateHash?.index === index ? stateHash : this.partial.get(index);
+  }
+
+  /** If this member has skipped the hash at `index`, the last one that it made before. */
+  inPlaceOf(index: number): StateHash | undefined {
+    const stateHash = this.recent.get(index);
+    return stateHash?.index === index ? undefined : stateHash;
+  }
+
+  /** How long the current state must have stayed unchanged before a follower compares it. */
+  get idleDelayMs(): number {
+    return this.schedule.idleDelayMs(this.clusterTime);
   }
 
   /**
@@ -48,10 +69,14 @@ export class StateHashes {
    * `log` is empty.
    */
   current(index: number): StateHash | undefined {
-    if (index % spacing !== 0 && !this.partial.has(index) && isMethod(this.stateMachine.digest)) {
+    if (this.at(index) !== undefined) return this.at(index);
+    if (this.skipped?.index === index) {
+      this.remember(this.skipped);
+    } else if (index % spacing !== 0 && isMethod(this.stateMachine.digest)) {
       this.partial.set(index, { index, log: '', ...this.digests(), result: 0 });
       if (this.partial.size > remembered) this.partial.delete(this.partial.keys().next().value!);
     }
+    this.schedule.hashedIdleState(this.clusterTime);
     return this.at(index);
   }
 
@@ -62,29 +87,44 @@ export class StateHashes {
 
   /** The entries up to `last` were applied, and `result` is the result of `last`. */
   applied(last: LogEntry, result: unknown): void {
+    this.clusterTime = last.clusterTime;
     if (last.index < this.due) return;
-    if (this.isComplete) this.remember(last, result);
+    if (this.isComplete) this.hashOrSkip(last, result);
     this.startAt(last.index);
   }
 
   private digests(): Pick<StateHash, 'state' | 'parts'> {
-    return this.callDigest(() => {
+    const read = (): Pick<StateHash, 'state' | 'parts'> => {
       const state = digestOf(this.stateMachine) ?? '';
       const parts = state === '' ? this.partDigests() : undefined;
       return parts === undefined ? { state } : { state, parts };
-    });
+    };
+    return this.callDigest(() => this.schedule.measure(read));
   }
 
-  private remember({ index, term, type }: LogEntry, result: unknown): void {
-    const stateHash = {
+  private hashOrSkip({ index, term, type, clusterTime }: LogEntry, result: unknown): void {
+    const ofLog = {
       index,
       log: `${term}/${this.checksum}`,
-      ...this.digests(),
       result: type === EntryType.normal ? checksumOf(result) : 0,
     };
-    this.recent.set(index, stateHash);
     this.recent.delete(index - spacing * remembered);
-    this.reached(stateHash);
+    const step = this.schedule.advance(clusterTime);
+    if (step === 'due') {
+      this.latest = this.remember(ofLog);
+      this.reached(this.latest);
+    } else if (step === 'extra') {
+      this.remember(ofLog);
+    } else {
+      this.skipped = ofLog;
+      if (this.latest !== undefined) this.recent.set(index, this.latest);
+    }
+  }
+
+  private remember({ index, log, result }: Omit<StateHash, 'state'>): StateHash {
+    const stateHash = { index, log, ...this.digests(), result };
+    this.recent.set(index, stateHash);
+    return stateHash;
   }
 }
 

@@ -14,6 +14,7 @@ import { ControlProposer } from '../control/control-proposer.js';
 import { CatchUpCheck } from '../divergence/catch-up-check.js';
 import { ConsistencyCheck } from '../divergence/consistency-check.js';
 import { DifferingMembers } from '../divergence/differing-members.js';
+import { DigestSchedule } from '../divergence/digest-schedule.js';
 import { OutcomeCheck } from '../divergence/outcome-check.js';
 import { StateHashes } from '../divergence/state-hashes.js';
 import { PeerGate } from '../identity/peer-gate.js';
@@ -175,6 +176,7 @@ function withState<C, R, Q, A>(
     (stateHash) => consistencyCheck.reached(stateHash),
     () => options.hooks.parts?.digests?.(),
     (read) => below.runner.callDigest(read),
+    new DigestSchedule(options.clock),
   );
   const differingMembers = new DifferingMembers(below);
   const idleAt = (): number | null => (applier.isIdle ? below.applied.current : null);

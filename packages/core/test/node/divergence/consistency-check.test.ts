@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { block } from '../../../../../tooling/vitest/virtual-clock.ts';
 import type { AppliedEntry, Logger, RaftNode } from '../../../src/index.js';
 import { silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
@@ -6,7 +7,7 @@ import { ConsistencyCheck } from '../../../src/node/divergence/consistency-check
 import type { StateHashes } from '../../../src/node/divergence/state-hashes.js';
 import type { StateHash } from '../../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
-import { after } from '../support/clock.js';
+import { after, clock } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 import { type Add, Counter } from '../support/counter.js';
@@ -90,9 +91,9 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
         peerRpc: peerRpc as unknown as PeerRpc,
         clock: { now: () => 0, setTimer: (callback: () => void) => timers.push(callback) },
         options: { electionTimeoutMinMs: 1, code: { isApplications: false }, hooks: {} },
-        stateHashes: { at: () => stateHash } as unknown as StateHashes,
+        stateHashes: { at: () => stateHash, inPlaceOf: () => undefined } as unknown as StateHashes,
         applied: { current: 0 },
-        differingMembers: { compared: () => {} },
+        differingMembers: { compared: () => {}, members: [] },
         idleAt: () => null,
         onFailure: () => void stopped.push(id),
       }),
@@ -141,6 +142,60 @@ it('a member whose command results already differ from those of the others stops
   await using cluster = await clusterOf((id) => (id === 'b' ? new Worsening() : new Summed()));
   await work(cluster);
   expect(statesOf(cluster)).toEqual({ a: 'running', b: 'failed', c: 'running' });
+});
+
+describe('members whose digest takes 150 ms', () => {
+  /** All members share the clock, so each waits for the digests of the others too. */
+  const patient = { heartbeatIntervalMs: 100, electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 4_000 };
+
+  class Slow extends Summed {
+    digests = 0;
+
+    override digest(): number {
+      this.digests++;
+      block(150);
+      return this.total;
+    }
+  }
+
+  async function loaded() {
+    const machines = Object.fromEntries(three.map((id) => [id, new Slow()]));
+    const cluster = new TestCluster(three, patient);
+    await Promise.all(three.map((id) => cluster.start(id, { stateMachine: machines[id] })));
+    const load = async (ms: number): Promise<void> => {
+      for (const end = clock.now() + ms; clock.now() < end; await after(200)) {
+        const leader = await cluster.leader();
+        await Promise.allSettled(Array.from({ length: 130 }, () => leader.apply({ add: 1 })));
+      }
+    };
+    await load(5_000);
+    return { cluster, load, machines };
+  }
+
+  it.each(
+    ['leader', 'follower'].flatMap((role) => [
+      [role, 'under load'],
+      [role, 'when idle'],
+    ]),
+  )('stop a %s whose state differs, %s', async (role, when) => {
+    const { cluster, load, machines } = await loaded();
+    await using _ = cluster;
+    const node = await cluster[role]();
+    machines[node.nodeId].total++;
+    await node.apply({ add: 1 });
+    await (when === 'when idle' ? after(8_000) : load(8_000));
+    expect(statesOf(cluster)).toEqual({ a: 'running', b: 'running', c: 'running', [node.nodeId]: 'failed' });
+  });
+
+  it('take one digest in 3 s for comparisons, and one for the replay records', async () => {
+    const { cluster, load, machines } = await loaded();
+    await using _ = cluster;
+    await load(15_000);
+    const before = machines.a.digests;
+    await load(30_000);
+    expect(machines.a.digests - before).toBeLessThanOrEqual(20);
+    expect(statesOf(cluster)).toEqual({ a: 'running', b: 'running', c: 'running' });
+  });
 });
 
 describe('a comparison of state hashes', () => {
