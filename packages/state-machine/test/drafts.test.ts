@@ -51,3 +51,16 @@ it('the error for a definition lists its problems', async () => {
   const problems = ['initial must be', 'version must be'].map((text) => expect.stringContaining(text));
   await expect(define()).rejects.toHaveProperty('details.problems', problems);
 });
+
+it('a record that a command has only read counts as repeated in a second place, and closes a cycle in itself', () => {
+  const machine = machineOf({ rows: [{ holes: sparse(600_000) }, { inner: {} }] });
+  const repeat = (state) => void state.rows.push(state.rows[0], state.rows[0]);
+  expect(() => machine.apply(repeat)).toThrow('state.rows.3.holes is too large');
+  const nest = ({ rows }) => void Object.assign(rows[1].inner, { row: rows[1] });
+  expect(() => machine.apply(nest)).toThrow('state.rows.1.inner.row closes a cycle');
+});
+
+it('a result keeps a record as one if it has the record both alone and in its list', () => {
+  const [row, rows] = machineOf({ rows: [{}] }).apply((state) => [state.rows[0], state.rows]);
+  expect(rows[0]).toBe(row);
+});

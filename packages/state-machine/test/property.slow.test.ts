@@ -72,3 +72,51 @@ it('a member that restores a snapshot before each command stays equal to one tha
   });
   await fc.assert(property, { seed: 2, numRuns: rounds(120) });
 });
+
+const rowsOf = { list: (list) => list, map: (map) => [...map.values()], set: (set) => [...set], record: Object.values };
+/** Each reads all rows, and then changes, moves or shares a few. */
+const searches = {
+  change: (_, rows, n) => rows.find(({ id }) => id >= n)?.inner.tags.push(n),
+  filter: (state, rows, n) => Object.assign(state, { list: rows.filter(({ id }) => id % 7 !== n % 7) }).list.length,
+  sort: (state, _, n) => state.list.sort((a, b) => ((a.id * n) % 11) - ((b.id * n) % 11))[0],
+  share: (state, rows, n) => state.map.set(n, rows.findLast(({ inner }) => inner.tags.length <= n) ?? rows[0]).size,
+  shareInner: (state, rows, n) => Object.assign(state.record, { [`k${n}`]: { id: n, inner: rows.at(-1).inner } }),
+  move: (state, rows, n) => state.list.push(...state.list.splice(rows.filter(({ id }) => id < n).length, 2)),
+  touchDate: (_, rows, n) => rows.map(({ inner }) => inner.at)[n % rows.length].setTime(n),
+};
+
+it('commands that search collections do what they do to plain values, and give out no part of the state', async () => {
+  const rows = () => Array.from({ length: 20 }, (_, id) => ({ id, inner: { tags: [], at: new Date(id) } }));
+  const filled = () => ({
+    list: rows(),
+    map: new Map(rows().entries()),
+    set: new Set(rows()),
+    record: Object.fromEntries(rows().map((row) => [`k${row.id}`, row])),
+  });
+  const step = fc.record({
+    search: fc.constantFrom(...Object.values(searches)),
+    source: fc.constantFrom('map', 'set', 'record', 'list'),
+    n: fc.nat(20),
+    kind: fc.constantFrom('apply', 'apply', 'apply', 'apply', 'throw', 'unsupported', 'query', 'restore'),
+  });
+  const property = fc.asyncProperty(fc.array(fc.noBias(step), { minLength: 15, maxLength: 25 }), async (list) => {
+    let machine = machineOf(filled());
+    let model = filled();
+    for (const { search, source, n, kind } of list) {
+      const script = (state) => {
+        const found = rowsOf[source](state[source]);
+        return found.length === 0 ? [] : [search(state, found, n), found[n % found.length]];
+      };
+      if (kind === 'restore') machine = await machine.restored();
+      else if (kind !== 'apply') attempt(machine, kind, script);
+      else {
+        const result = machine.apply(script);
+        expect(result).toEqual(script(model));
+        result[1]?.inner.tags.push('changed by the caller');
+        model = separated(model);
+      }
+      expect(machine.digest()).toBe(machineOf(model).digest());
+    }
+  });
+  await fc.assert(property, { seed: 3, numRuns: rounds(60) });
+});

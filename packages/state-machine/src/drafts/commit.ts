@@ -9,7 +9,7 @@ import { mapContainer } from '../values/copy.js';
 import { copyLeaf, isObject, kindOf, type Leaf } from '../values/kinds.js';
 import { type Draft, draftOf, type Scope } from './draft.js';
 
-type Entries = [key: unknown, value: unknown][];
+type Members = ReadonlyMap<unknown, unknown>;
 
 /**
  * Containers that only their parent refers to. A container has a single path if it and all its ancestors are here. It starts
@@ -40,14 +40,18 @@ class Plan {
   /** What the state is to hold for a value of the handler. An object that the handler has made is copied, as it may keep it. */
   readonly resolve = (value: unknown): unknown => {
     if (!isObject(value)) return value;
-    let stored = this.#resolved.get(value);
-    if (stored === undefined) {
-      const draft = draftOf(value);
-      stored = draft === undefined ? this.#resolvePlain(value) : this.#resolveDraft(draft);
-      this.#resolved.set(value, stored);
-    } else {
-      this.#owned.delete(stored);
+    const draft = draftOf(value);
+    const known = draft === undefined ? this.#resolved.get(value) : draft.resolved;
+    if (known !== undefined) {
+      this.#owned.delete(known);
+      return known;
     }
+    if (draft !== undefined) {
+      draft.resolved = this.#resolveDraft(draft);
+      return draft.resolved;
+    }
+    const stored = this.#resolvePlain(value);
+    this.#resolved.set(value, stored);
     return stored;
   };
 
@@ -59,33 +63,42 @@ class Plan {
 
   #resolveDraft(draft: Draft): object {
     const { base, access } = draft;
-    const newKeys = new Map(this.#resolveValues(draft.keyViews).filter(([key, resolved]) => resolved !== key));
-    const values = this.#resolveValues(draft.values).filter(([key, value]) => !Object.is(value, access.get(base, key)));
-    const added = this.#resolveValues(draft.added).map(([key, value]) => [this.resolve(key), value]);
-    if (!draft.isWritten && newKeys.size === 0 && values.length === 0) {
+    const newKeys = this.#resolveChanged(draft.keyViews, (key) => key);
+    const values = this.#resolveChanged(draft.values, (key) => access.get(base, key));
+    if (!draft.isWritten && newKeys === undefined && values === undefined) {
       // It may have been moved out of a parent that has a second path.
       if (!draft.isOwned) this.#owned.delete(base);
       return base;
     }
-    const target = draft.isOwned && newKeys.size === 0 ? base : this.#copy(draft, newKeys);
+    const added: [key: unknown, value: unknown][] = [];
+    for (const [key, value] of draft.added ?? []) added.push([this.resolve(key), this.resolve(value)]);
+    const target = draft.isOwned && newKeys === undefined ? base : this.#copy(draft, newKeys);
     this.writes.push(() => {
       if (Array.isArray(target)) target.length = draft.length;
       for (const key of draft.removed ?? []) access.delete(target, key);
-      for (const [key, value] of values) access.set(target, newKeys.get(key) ?? key, value);
+      for (const [key, value] of values ?? []) access.set(target, newKeys?.get(key) ?? key, value);
       for (const [key, value] of added) access.set(target, key, value);
     });
     return target;
   }
 
-  #resolveValues(entries: ReadonlyMap<unknown, unknown> | undefined): Entries {
-    return Array.from(entries ?? [], ([key, value]) => [key, this.resolve(value)]);
+  /** Resolves the members, and returns those that are not what is stored under their key, if there are any. */
+  #resolveChanged(members: Members | undefined, storedAt: (key: unknown) => unknown): Members | undefined {
+    let changed: Map<unknown, unknown> | undefined;
+    members?.forEach((member, key) => {
+      const resolved = this.resolve(member);
+      if (Object.is(resolved, storedAt(key))) return;
+      changed ??= new Map();
+      changed.set(key, resolved);
+    });
+    return changed;
   }
 
-  #copy({ base, access }: Draft, newKeys: ReadonlyMap<unknown, unknown>): object {
+  #copy({ base, access }: Draft, newKeys: Members | undefined): object {
     const copy = access.empty(base);
     for (const key of access.keys(base)) {
       const value = access.get(base, key);
-      access.set(copy, newKeys.get(key) ?? key, value);
+      access.set(copy, newKeys?.get(key) ?? key, value);
       // The members now have two parents.
       if (isObject(key)) this.#owned.delete(key);
       if (isObject(value)) this.#owned.delete(value);

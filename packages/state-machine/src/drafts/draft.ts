@@ -12,8 +12,8 @@ export interface Scope {
   readonly isStrict: boolean;
   /** Throws once the handler has returned. */
   checkOpen(): void;
-  /** What the handler gets for `stored`, which `parent` holds under `key`. */
-  viewOf(stored: object, parent: Draft, key: unknown): object;
+  /** The draft or the copy that stands for `stored`, which `parent` holds under `key`. */
+  standInFor(stored: object, parent: Draft, key: unknown): object;
   /** The object of the state that a view stands for. */
   storedOf(view: object): object | undefined;
   /** The handler's copy of a stored date or of stored bytes, if it has one. */
@@ -23,7 +23,10 @@ export interface Scope {
 /** Reading this property of a draft's proxy gives the draft. */
 export const draftKey = Symbol('draft');
 
+/** The draft that `value` is, or whose proxy it is. */
 export function draftOf(value: unknown): Draft | undefined {
+  if (!isObject(value)) return undefined;
+  if (Draft.is(value)) return value;
   if (!types.isProxy(value)) return undefined;
   try {
     const draft = (value as { [draftKey]?: unknown })[draftKey];
@@ -32,6 +35,11 @@ export function draftOf(value: unknown): Draft | undefined {
     // The proxy is somebody else's, and may be revoked.
     return undefined;
   }
+}
+
+/** What the handler gets for a member of a draft. */
+function viewOf(member: unknown): unknown {
+  return isObject(member) && Draft.is(member) ? member.proxy : member;
 }
 
 /** The changes to one container, on one path from the root. The tables are made on first use, because most drafts are only read. */
@@ -44,12 +52,18 @@ export class Draft {
   isWritten = false;
   /** Whether the handler has read a member that is a container. */
   hasChildren = false;
-  /** By key of `base`, the value that was assigned, or the view of the stored one. */
+  /**
+   * The latest check that has met this draft, and what `commit` has made of it. Tables of these would cost more than the
+   * handler's search through a large collection.
+   */
+  checkedBy: object | undefined;
+  resolved: object | undefined;
+  /** By key of `base`, the value that was assigned, or the draft or copy of the stored one. */
   values: Map<unknown, unknown> | undefined;
   /** Keys of `base` that were deleted. One that is set again is also in `added`, which moves it to the end. */
   removed: Set<unknown> | undefined;
   added: Map<unknown, unknown> | undefined;
-  /** By key of `base` that is an object, its view. */
+  /** By key of `base` that is an object, its draft or copy. */
   keyViews: Map<unknown, object> | undefined;
   readonly #parent: Draft | undefined;
   readonly #key: unknown | undefined;
@@ -68,6 +82,11 @@ export class Draft {
     this.depth = parent === undefined ? 0 : parent.depth + 1;
     this.access = access[kind];
     this.length = kind === 'array' ? (base as unknown[]).length : 0;
+  }
+
+  /** Unlike `instanceof`, this runs no trap of a proxy. */
+  static is(value: object): value is Draft {
+    return #key in value;
   }
 
   /** Where the container was when the handler read it. */
@@ -93,14 +112,14 @@ export class Draft {
   get(given: unknown): unknown {
     if (this.added?.has(given) === true) return this.added.get(given);
     const key = this.#storedKey(given);
-    if (this.values?.has(key) === true) return this.values.get(key);
+    if (this.values?.has(key) === true) return viewOf(this.values.get(key));
     if (!this.#isStored(key)) return undefined;
     const stored = this.access.get(this.base, key);
     if (!isObject(stored)) return stored;
-    const view = this.scope.viewOf(stored, this, key);
+    const standIn = this.scope.standInFor(stored, this, key);
     this.values ??= new Map();
-    this.values.set(key, view);
-    return view;
+    this.values.set(key, standIn);
+    return viewOf(standIn);
   }
 
   set(given: unknown, value: unknown): void {
@@ -109,8 +128,7 @@ export class Draft {
       this.added ??= new Map();
       this.added.set(given, value);
     } else {
-      const current = this.#peek(key);
-      if (Object.is(value, current)) return;
+      if (Object.is(value, viewOf(this.#peek(key)))) return;
       this.values ??= new Map();
       this.values.set(key, value);
     }
@@ -138,11 +156,11 @@ export class Draft {
   viewOfKey(key: unknown): unknown {
     if (!isObject(key)) return key;
     this.keyViews ??= new Map();
-    if (!this.keyViews.has(key)) this.keyViews.set(key, this.scope.viewOf(key, this, key));
-    return this.keyViews.get(key);
+    if (!this.keyViews.has(key)) this.keyViews.set(key, this.scope.standInFor(key, this, key));
+    return viewOf(this.keyViews.get(key));
   }
 
-  /** All current entries. What the handler has not read is the stored object itself, so these are not for the handler. */
+  /** All current entries. They hold drafts and stored objects, so they are not for the handler. */
   *entries(): Generator<Entry> {
     for (const key of this.access.keys(this.base)) {
       if (this.removed?.has(key) !== true) yield [this.keyViews?.get(key) ?? key, this.#peek(key)];
@@ -150,11 +168,11 @@ export class Draft {
     if (this.added !== undefined) yield* this.added;
   }
 
-  /** The entries that may differ from those of `base`. A stored object that is only their key is left out. */
-  *touchedEntries(): Generator<Entry> {
-    for (const [key, value] of this.values ?? []) yield [isObject(key) ? '…' : key, value];
-    for (const view of this.keyViews?.values() ?? []) yield [view, undefined];
-    if (this.added !== undefined) yield* this.added;
+  /** Visits the entries that may differ from those of `base`. A stored object that is only their key is left out. */
+  forEachTouched(visit: (key: unknown, value: unknown) => void): void {
+    this.values?.forEach((value, key) => void visit(isObject(key) ? '…' : key, value));
+    this.keyViews?.forEach((standIn) => void visit(standIn, undefined));
+    this.added?.forEach((value, key) => void visit(key, value));
   }
 
   #peek(key: unknown): unknown {

@@ -23,9 +23,13 @@ for (const { prototype } of [ObjectTarget, ArrayTarget]) {
   Object.defineProperty(prototype, inspect.custom, { value: show });
 }
 
+/** No trap changes its target, so all proxies share these. */
+const objectTarget = new ObjectTarget();
+const arrayTarget = new ArrayTarget();
+
 export function proxyOf(draft: Draft): object {
-  if (draft.kind === 'array') return new Proxy(new ArrayTarget(), new ArrayTraps(draft));
-  return new Proxy(new ObjectTarget(), draft.kind === 'object' ? new ObjectTraps(draft) : new CollectionTraps(draft));
+  if (draft.kind === 'array') return new Proxy(arrayTarget, new ArrayTraps(draft));
+  return new Proxy(objectTarget, draft.kind === 'object' ? new ObjectTraps(draft) : new CollectionTraps(draft));
 }
 
 /** What no draft allows, and how each answers for a property that it does not have. */
@@ -86,7 +90,8 @@ function descriptorOf(draft: Draft, key: unknown): PropertyDescriptor | undefine
 class ObjectTraps extends Traps {
   protected read(name: Name): unknown {
     const { draft } = this;
-    return draft.has(name) ? draft.get(name) : this.inherited(name);
+    const value = draft.get(name);
+    return value !== undefined || draft.has(name) ? value : this.inherited(name);
   }
 
   set(_: object, name: Name, value: unknown): boolean {

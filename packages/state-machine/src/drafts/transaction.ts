@@ -21,7 +21,8 @@ export class Transaction<S extends object> implements Scope, Disposable {
     readonly isStrict: boolean,
   ) {
     this.#owned = owned;
-    this.view = this.viewOf(state) as S;
+    const root = this.standInFor(state);
+    this.view = (draftOf(root)?.proxy ?? root) as S;
   }
 
   /** A checked copy of a value that the handler gives out. `name` starts the path in an error. */
@@ -57,14 +58,14 @@ export class Transaction<S extends object> implements Scope, Disposable {
     throw new TypeError('the state was used after its handler had returned; return what you need as the result');
   }
 
-  viewOf(stored: object, parent?: Draft, key?: unknown): object {
+  standInFor(stored: object, parent?: Draft, key?: unknown): object {
     const kind = kindOf(stored) ?? 'object';
     if (kind === 'leaf') return this.#copies.get(stored) ?? this.#copy(stored as Leaf);
     const isOwned = (parent?.isOwned ?? true) && this.#owned.has(stored);
     const draft = new Draft(this, stored, kind, isOwned, parent, key);
     if (parent !== undefined && key !== stored) parent.hasChildren = true;
     draft.proxy = proxyOf(draft);
-    return draft.proxy;
+    return draft;
   }
 
   storedOf(view: object): object | undefined {

@@ -29,8 +29,9 @@ export function checkValue(value: unknown, name: string, options: CheckOptions):
 
 class Check {
   readonly #path: unknown[];
-  /** The objects so far, and whether each is on the current path. */
-  readonly #seen = new Map<object, boolean>();
+  /** The objects so far, apart from drafts, and the objects and drafts on the current path. */
+  readonly #seen = new Set<object>();
+  readonly #ancestors: object[] = [];
   #expansion = 0;
   readonly #options: CheckOptions;
 
@@ -54,13 +55,23 @@ class Check {
     if (typeof value === 'string') this.#expand(Math.floor(value.length / charactersPerUnit));
     if (!isObject(value)) return;
 
-    const isOnPath = this.#seen.get(value);
-    if (isOnPath === true) this.#fail('closes a cycle', 'refer to the object by a key');
-    const repeats = isRepeat || isOnPath === false;
-    this.#seen.set(value, true);
-    const entries = draft === undefined ? this.#open(value, repeats) : this.#openDraft(draft, wasAsDeep && !repeats);
-    for (const [key, member] of entries) this.#visitEntry(key, member, repeats);
-    this.#seen.set(value, false);
+    const isSeen = draft === undefined ? this.#seen.has(value) : draft.checkedBy === this;
+    if (isSeen && this.#ancestors.includes(draft ?? value))
+      this.#fail('closes a cycle', 'refer to the object by a key');
+    const repeats = isRepeat || isSeen;
+    this.#ancestors.push(draft ?? value);
+    if (draft === undefined) {
+      this.#seen.add(value);
+      this.#visitEntries(this.#open(value, repeats), repeats);
+    } else {
+      draft.checkedBy = this;
+      this.#visitDraft(draft, wasAsDeep, repeats);
+    }
+    this.#ancestors.pop();
+  }
+
+  #visitEntries(entries: Iterable<Entry>, isRepeat: boolean): void {
+    for (const [key, member] of entries) this.#visitEntry(key, member, isRepeat);
   }
 
   #visitEntry(key: unknown, member: unknown, isRepeat: boolean): void {
@@ -89,14 +100,17 @@ class Check {
     return kind;
   }
 
-  #openDraft(draft: Draft, isUntouchedValid: boolean): Iterable<Entry> {
+  #visitDraft(draft: Draft, wasAsDeep: boolean, isRepeat: boolean): void {
     if (draft.scope !== this.#options.scope) {
       this.#fail('is a part of the state that another call has handed out', 'keep no state in outside variables');
     }
     this.#expand(draft.addedHoles);
-    if (isUntouchedValid) return draft.touchedEntries();
+    if (wasAsDeep && !isRepeat) {
+      draft.forEachTouched((key, member) => this.#visitEntry(key, member, false));
+      return;
+    }
     if (draft.kind === 'array') this.#expand(holesIn(draft.base as unknown[]));
-    return draft.entries();
+    this.#visitEntries(draft.entries(), isRepeat);
   }
 
   #expand(units: number): void {

@@ -18,10 +18,11 @@ export function copyOf<T>(original: T, scope?: Scope): T {
   const copies = new Map<object, object>();
   const copy = (given: unknown): unknown => {
     if (!isObject(given)) return given;
-    const value = scope?.currentOf(given) ?? given;
+    const draft = draftOf(given);
+    const value = draft?.proxy ?? scope?.currentOf(given) ?? given;
     let made = copies.get(value);
     if (made === undefined) {
-      const kind = draftOf(value)?.kind ?? kindOf(value)!;
+      const kind = draft?.kind ?? kindOf(value)!;
       made = kind === 'leaf' ? copyLeaf(value as Leaf) : mapContainer(value, kind, copy);
       copies.set(value, made);
     }
