@@ -56,6 +56,9 @@ export const versionIn = (checkout, folder) =>
 /**
  * The modules that the compatibility tooling imports, by their path in a package.
  * @typedef {{
+ *   'adapters/express-rate-limit': typeof import('@raft/adapters/express-rate-limit'),
+ *   'adapters/express-session': typeof import('@raft/adapters/express-session'),
+ *   'adapters/keyv': typeof import('@raft/adapters/keyv'),
  *   'admin-http/index': typeof import('@raft/admin-http'),
  *   'admin-http/routes/index': typeof import('../../packages/admin-http/src/routes/index.js'),
  *   'cli/index': typeof import('@raft/cli'),
@@ -73,6 +76,7 @@ export const versionIn = (checkout, folder) =>
  *   'kv/access/index': typeof import('@raft/kv/access'),
  *   'kv/etcd/index': typeof import('@raft/kv/etcd'),
  *   'kv/index': typeof import('@raft/kv'),
+ *   'middleware/index': typeof import('@raft/middleware'),
  *   'node/index': typeof import('@raft/node'),
  *   'node/machines/client': typeof import('../../packages/node/src/machines/client.js'),
  *   'node/machines/map-with-machines': typeof import('../../packages/node/src/machines/map-with-machines.js'),

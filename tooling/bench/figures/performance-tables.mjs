@@ -256,6 +256,21 @@ const jobs = {
   },
 };
 
+/** @type {Figures} */
+const interfaces = {
+  options: { rounds: '4', seconds: '2' },
+  head: '| operation | CPU µs | beside | its CPU µs | × CPU | × time |\n|---|--:|---|--:|--:|--:|',
+  rows: (/** @type {{ results: import('../suites/interfaces.mjs').Measured[] }} */ { results }) =>
+    results.map(({ label, beside, floor, builds: [own = floor] }) => [
+      label,
+      twoDigits(own.cpuMicros),
+      beside,
+      twoDigits(floor.cpuMicros),
+      fixed(own.cpuMicros / floor.cpuMicros),
+      fixed(own.micros / floor.micros),
+    ]),
+};
+
 export const performanceTables = {
   failover,
   lone,
@@ -267,4 +282,5 @@ export const performanceTables = {
   voters,
   growth,
   jobs,
+  interfaces,
 };

@@ -1,8 +1,7 @@
 /** Each queue, at its defaults, behind the same three calls. */
-import { connect } from '@raft/client';
-import { queue } from '@raft/coordination';
-import { KvClient } from '@raft/kv';
-import { loadLibrary } from './libraries.mjs';
+import { loaderOf } from '../../compat/checkout.mjs';
+import { root as checkout } from '../../scripts/lib/workspace.mjs';
+import { loadLibrary } from '../lib/libraries.mjs';
 
 /**
  * @typedef {{ sentAt: number, text: string }} Payload
@@ -33,7 +32,13 @@ const name = 'bench';
 
 /** @satisfies {Record<string, (addresses: string[]) => Promise<Adapter>>} */
 export const adapters = {
-  async raft(endpoints) {
+  async raft(endpoints, root = checkout) {
+    const load = loaderOf(root);
+    const [{ connect }, { queue }, { KvClient }] = await Promise.all([
+      load('client/index'),
+      load('coordination/index'),
+      load('kv/index'),
+    ]);
     // As with the others, the producers and the worker have separate connections.
     const open = async () =>
       /** @type {import('@raft/coordination').Queue<Payload>} */ (

@@ -18,7 +18,8 @@ import { prepare } from './warm-up.mjs';
  * @typedef {object} Turns
  * @property {number} rounds
  * @property {number} windowMs
- * @property {boolean} [quick] skips the warm-up, so the results mean nothing
+ * @property {boolean} [quick] skips the warm-up, so the results mean nothing unless the caller has made its own
+ * @property {boolean} [hasLeadIn] whether a short load goes before each window. Default true
  *
  * @typedef {Record<'operationsPerSecond' | 'p50Micros' | 'p99Micros' | 'cpuMicrosPerOperation', number>} Ratios
  */
@@ -49,7 +50,7 @@ export async function compare(subjects, points, { log, ...turns }) {
  * @param {Turns} options
  * @returns {Promise<Map<Subject, Sample[]>>}
  */
-async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
+export async function takeTurns(subjects, point, { rounds, windowMs, quick = false, hasLeadIn = true }) {
   const durationMs = quick ? windowMs : await prepare(subjects, point, windowMs, rounds);
   /** @type {Map<Subject, Sample[]>} */
   const samples = new Map(subjects.map((subject) => [subject, []]));
@@ -58,7 +59,7 @@ async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
     const order = round % 2 === 0 ? subjects : subjects.toReversed();
     for (const subject of order) {
       // A lead-in, because the subject was idle during the others' windows.
-      await subject.load({ ...point, durationMs: durationMs / 5 });
+      if (hasLeadIn) await subject.load({ ...point, durationMs: durationMs / 5 });
       samples.get(subject)?.push(await measure(subject, point, durationMs));
     }
   }
@@ -87,6 +88,7 @@ export function rowOf(subject, point, samples) {
 function medians(samples) {
   const of = (/** @type {keyof Sample} */ name) => median(samples.map((sample) => sample[name]));
   return {
+    operations: of('operations'),
     operationsPerSecond: of('operationsPerSecond'),
     p50Micros: of('p50Micros'),
     p99Micros: of('p99Micros'),

@@ -25,6 +25,7 @@
  * @property {number} [perSecond] the most operations of each client
  *
  * @typedef {object} Sample one window
+ * @property {number} operations
  * @property {number} operationsPerSecond
  * @property {number} p50Micros
  * @property {number} p99Micros
@@ -49,6 +50,7 @@ export async function measure(subject, point, durationMs) {
   const after = await usageOf(subject);
   if (operations === 0) throw new Error(`${subject.name} completed no operation within ${durationMs} ms: ${failure}`);
   return {
+    operations,
     operationsPerSecond: (1_000 * operations) / took,
     p50Micros: latencyMicros.p50,
     p99Micros: latencyMicros.p99,

@@ -1,11 +1,11 @@
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Cluster } from '../../processes/cluster.mjs';
 import { Worker } from '../../processes/worker.mjs';
 import { startService } from '../../services/index.mjs';
-import { installLibraries, versions } from '../jobs/libraries.mjs';
+import { installLibraries, versions } from '../lib/libraries.mjs';
 import { short, whole } from '../lib/numbers.mjs';
 import { median } from '../lib/statistics.mjs';
+import { durable, startRedis } from '../subjects/redis.mjs';
 
 /** For the list of suites and the report. */
 export const about = `Jobs per second, and the delay from a push to its handler: one member and three through \`@raft/client\`, beside BullMQ ${versions.bullmq} on one Redis 7.0, at its defaults and with \`appendfsync always\`, and pg-boss ${versions['pg-boss']} on one PostgreSQL 15, whose data is in the temporary folder. Each has its producers and its worker in one further process.`;
@@ -26,12 +26,10 @@ async function* startServers(folder) {
   }
   const redisSettings = {
     'BullMQ, Redis at its defaults (not durable)': [],
-    'BullMQ, Redis with appendfsync always': ['--appendonly', 'yes', '--appendfsync', 'always'],
+    'BullMQ, Redis with appendfsync always': durable,
   };
   for (const [name, settings] of Object.entries(redisSettings)) {
-    const dir = join(folder, `redis-${settings.length}`);
-    mkdirSync(dir);
-    const redis = await startService('redis', { args: () => ['--dir', dir, ...settings] });
+    const redis = await startRedis(join(folder, `redis-${settings.length}`), settings);
     yield { name, kind: 'bullmq', addresses: [redis.url], stop: () => redis.stop() };
   }
   // PostgreSQL's own default, which the server for tests lowers.

@@ -16,6 +16,18 @@ test('the measurement of a cluster works', async () => {
   for (const { median } of rows) expect(median.operationsPerSecond).toBeGreaterThan(0);
 }, 120_000);
 
+test('the chosen rows of interfaces are measured beside their floors, for each checkout', async () => {
+  const rows = ['definition-10', 'map-read', 'admin-read', 'forward-write-large', 'cli-status'];
+  const args = ['tooling/bench/run.mjs', '--suite', 'interfaces', '--quick', '--json', '--against', root, '--rows'];
+  const { stdout } = await run(process.execPath, [...args, rows.join()], { cwd: root });
+  const { results } = JSON.parse(stdout);
+  expect(results.map(({ id }) => id)).toEqual(rows);
+  for (const { floor, builds } of results) {
+    expect([floor, ...builds].map(({ cpuMicros }) => cpuMicros > 0)).toEqual([true, true, true]);
+  }
+  await expect(run(process.execPath, [...args, 'admn'], { cwd: root })).rejects.toThrow('unknown row "admn"');
+}, 120_000);
+
 test('the program without Raft ends a write only when a follower has stored it', async () => {
   const subject = await startFloor(newFolder());
   onTestFinished(subject.stop);

@@ -5,14 +5,22 @@ import { outputOf } from '../../processes/command.mjs';
 import { withLock } from '../../scripts/lib/lock.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
-/** pg-boss 10 is its last major version that runs on Node.js 20. */
-export const versions = { bullmq: '6.9.0', ioredis: '6.2.0', 'pg-boss': '10.4.2' };
+/** Each is of a major version that runs on Node.js 20. */
+export const versions = {
+  bullmq: '6.9.0',
+  ioredis: '6.2.0',
+  'pg-boss': '10.4.2',
+  redis: '5.12.5',
+  'connect-redis': '9.0.0',
+  '@keyv/redis': '5.1.6',
+  'rate-limit-redis': '4.3.1',
+};
 
 const packages = Object.entries(versions).map(([name, version]) => `${name}@${version}`);
 const cache = join(root, '.cache', 'bench');
-const folder = join(cache, `queues-${Object.values(versions).join('-')}`);
+const folder = join(cache, `libraries-${Object.values(versions).join('-')}`);
 
-/** Installs the other queues into the cache if necessary, so that no install of the workspace fetches them. */
+/** Installs the libraries of the peers into the cache if necessary, so that no install of the workspace fetches them. */
 export async function installLibraries() {
   await withLock(cache, async () => {
     if (existsSync(folder)) return;
@@ -25,5 +33,5 @@ export async function installLibraries() {
   });
 }
 
-/** @param {keyof typeof versions} name @returns {unknown} */
+/** Without types, because they are not installed when those are checked. @param {keyof typeof versions} name */
 export const loadLibrary = (name) => createRequire(join(folder, 'package.json'))(name);

@@ -1,0 +1,123 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { rows } from '../interfaces/rows.mjs';
+import { takeTurns } from '../lib/compare.mjs';
+import { short } from '../lib/numbers.mjs';
+import { profile } from '../lib/profiling.mjs';
+
+/** For the list of suites and the report. */
+export const about =
+  'The CPU time of each feature through each interface that users call, small and large, beside its floor or peer. Each server is a single member. Needs Linux.';
+
+/**
+ * @typedef {import('../run.mjs').Context} Context
+ * @typedef {import('../lib/measure.mjs').Subject} Subject
+ * @typedef {{ cpuMicros: number, micros: number }} Cost of one operation: CPU time, and time on the clock
+ * @typedef {{ id: string, label: string, beside: string, floor: Cost, builds: Cost[] }} Measured `builds` by checkout
+ */
+
+/** The suite has many rows, so its windows are a fraction of `--seconds`. */
+const windowShare = 1 / 8;
+const warmUpMs = 800;
+
+/** @param {Context} context @returns {Promise<import('../run.mjs').Result>} */
+export async function run(context) {
+  const [results, profiles] = [
+    /** @type {Measured[]} */ ([]),
+    /** @type {import('../report/table.mjs').Table[]} */ ([]),
+  ];
+  for (const row of chosen(context.rows)) {
+    context.log(row.id);
+    results.push(await measureRow(row, context, profiles));
+  }
+  return { data: { results }, tables: [tableOf(results, context), ...profiles] };
+}
+
+/** @param {string[] | undefined} names of rows, or their first words */
+function chosen(names) {
+  /** @param {string} name @param {{ id: string }} row */
+  const matches = (name, { id }) => id === name || id.split('-')[0] === name;
+  const unknown = names?.find((name) => !rows.some((row) => matches(name, row)));
+  if (unknown !== undefined)
+    throw new Error(`unknown row "${unknown}"; choose from: ${rows.map(({ id }) => id).join(', ')}`);
+  return rows.filter((row) => names?.some((name) => matches(name, row)) ?? true);
+}
+
+/**
+ * @param {import('../interfaces/rows.mjs').Row} row
+ * @param {Context} context
+ * @param {import('../report/table.mjs').Table[]} profiles gets those that are asked for
+ * @returns {Promise<Measured>}
+ */
+async function measureRow(row, context, profiles) {
+  const { id, label, ours, beside, operation = 'put', records = 0, isLarge = false, clients = 32, longer = 1 } = row;
+  const { checkouts, rounds, quick } = context;
+  const point = { operation, clients: context.clients?.[0] ?? clients, bytes: isLarge ? 46_000 : 256 };
+  const windowMs = context.windowMs * windowShare * longer;
+  const folder = mkdtempSync(join(context.folder, `${id}-`));
+  /** @type {(() => Promise<unknown>)[]} */
+  const stops = [];
+  /** @param {import('../interfaces/sides.mjs').Side} side @param {string} name @param {string} root @returns {Promise<Subject>} */
+  const start = async (side, name, root) => {
+    const atEnd = stops.unshift.bind(stops);
+    const running = await side({ root, folder, records, isLarge, reads: operation === 'get', url: '', atEnd });
+    return { ...running, name, stop: async () => {} };
+  };
+  try {
+    const starts = [
+      start(beside[1], beside[0], checkouts[0]?.root ?? ''),
+      ...checkouts.map(({ root, suffix }) => start(ours, id + suffix, root)),
+    ];
+    // If one fails, the others must have started before they can be stopped.
+    await Promise.allSettled(starts);
+    const subjects = await Promise.all(starts);
+    // A new process has nothing to warm up.
+    const isCold = clients === 1;
+    for (const subject of quick || isCold ? [] : subjects) await subject.load({ ...point, durationMs: warmUpMs });
+    const samples = await takeTurns(subjects, point, { rounds, windowMs, quick: true, hasLeadIn: !isCold });
+    const [floor, ...builds] = [...samples].map(([{ name }, own]) => costOf(name, own));
+    if (context.profiles !== undefined) {
+      const options = { folder: context.profiles, windowMs: context.windowMs, quick: true };
+      for (const subject of subjects.slice(1)) profiles.push(...(await profile(subject, point, options)));
+    }
+    return { id, label, beside: beside[0], floor: /** @type {Cost} */ (floor), builds };
+  } finally {
+    for (const stop of stops) await stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/**
+ * Means over all windows. A median would leave out what happens seldom, such as a digest or a snapshot.
+ * @param {string} name @param {import('../lib/measure.mjs').Sample[]} samples @returns {Cost}
+ */
+function costOf(name, samples) {
+  /** @param {(sample: import('../lib/measure.mjs').Sample) => number} of */
+  const sum = (of) => samples.reduce((total, sample) => total + of(sample), 0);
+  const failures = sum((sample) => sample.failures);
+  if (failures > 0) throw new Error(`${failures} operations of ${name} failed`);
+  const operations = sum((sample) => sample.operations);
+  return {
+    cpuMicros: sum((sample) => sample.operations * sample.cpuMicrosPerOperation) / operations,
+    micros: sum((sample) => (1e6 * sample.operations) / sample.operationsPerSecond) / operations,
+  };
+}
+
+/** @param {Measured[]} results @param {Context} context @returns {import('../report/table.mjs').Table} */
+function tableOf(results, { checkouts }) {
+  const others = checkouts.slice(1).flatMap(({ suffix }) => [`CPU µs${suffix}`, 'gain']);
+  return {
+    title:
+      'Means for one operation. × is the ratio to the floor or peer, and a gain is the ratio of CPU times to this build',
+    head: ['row', 'CPU µs', 'beside', 'its CPU µs', '× CPU', '× time', ...others],
+    rows: results.map(({ id, beside, floor, builds: [own = floor, ...rest] }) => [
+      id,
+      short(own.cpuMicros),
+      beside,
+      short(floor.cpuMicros),
+      (own.cpuMicros / floor.cpuMicros).toFixed(2),
+      (own.micros / floor.micros).toFixed(2),
+      ...rest.flatMap(({ cpuMicros }) => [short(cpuMicros), (cpuMicros / own.cpuMicros).toFixed(2)]),
+    ]),
+  };
+}
