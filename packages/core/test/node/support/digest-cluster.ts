@@ -9,7 +9,7 @@ import { addressOf } from './cluster.js';
 
 const stepMs = 5;
 
-export interface MemberSpec {
+interface MemberSpec {
   readonly digestMs: number;
   /** Like 0.13.0, it hashes at every regular index, and as the leader polls the voters for one difference at a time. */
   readonly isOld?: boolean;
