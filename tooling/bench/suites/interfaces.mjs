@@ -4,6 +4,7 @@ import { rows } from '../interfaces/rows.mjs';
 import { takeTurns } from '../lib/compare.mjs';
 import { short } from '../lib/numbers.mjs';
 import { profile } from '../lib/profiling.mjs';
+import { prepare } from '../lib/warm-up.mjs';
 
 /** For the list of suites and the report. */
 export const about =
@@ -18,7 +19,7 @@ export const about =
 
 /** The suite has many rows, so its windows are a fraction of `--seconds`. */
 const windowShare = 1 / 8;
-const warmUpMs = 800;
+const mostWarmUpMs = 1_500;
 
 /** @param {Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run(context) {
@@ -73,7 +74,7 @@ async function measureRow(row, context, profiles) {
     const subjects = await Promise.all(starts);
     // A new process has nothing to warm up.
     const isCold = clients === 1;
-    for (const subject of quick || isCold ? [] : subjects) await subject.load({ ...point, durationMs: warmUpMs });
+    if (!quick && !isCold) await prepare(subjects, point, windowMs, rounds, mostWarmUpMs);
     const samples = await takeTurns(subjects, point, { rounds, windowMs, quick: true, hasLeadIn: !isCold });
     const [floor, ...builds] = [...samples].map(([{ name }, own]) => costOf(name, own));
     if (context.profiles !== undefined) {
