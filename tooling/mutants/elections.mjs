@@ -47,8 +47,9 @@ export const elections = [
     name: 'a restart forgets the vote',
     fast: true,
     file: 'disk/load.ts',
-    find: 'return { ...found, hardState, isCorrupt, forgot: false };',
-    replace: 'return { ...found, hardState: { term: hardState.term, vote: null }, isCorrupt, forgot: false };',
+    find: 'return { ...found, hardState, isCorrupt, isRepairUnfinished, forgot: false };',
+    replace:
+      'return { ...found, hardState: { term: hardState.term, vote: null }, isCorrupt, isRepairUnfinished, forgot: false };',
   },
   {
     name: 'a candidacy is announced before it is durable',
