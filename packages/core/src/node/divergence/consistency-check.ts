@@ -53,10 +53,11 @@ export class ConsistencyCheck {
   constructor(private readonly parts: ConsistencyCheckParts) {
     const { peerRpc } = parts;
     peerRpc.on('compare', (from, theirs: StateHash) => {
-      const ours = this.hashAt(theirs.index);
+      const waits = this.hasJustSkipped(theirs.index);
+      const ours = waits ? undefined : this.hashAt(theirs.index);
       if (ours === undefined) this.compareEarlier(from.id, theirs.index);
       else this.compare(from.id, ours, theirs);
-      return { isBehind: ours === undefined && theirs.index > parts.applied.current };
+      return { isBehind: waits || (ours === undefined && theirs.index > parts.applied.current) };
     });
     peerRpc.on('checkpoint', (_, index: number) => this.hashAt(index));
     peerRpc.on('diverged', (from, finding: Finding) => {
@@ -101,6 +102,16 @@ export class ConsistencyCheck {
     } catch (error) {
       onFailure(RaftError.from(error, 'RAFT_STATE_MACHINE_FAILED'));
     }
+  }
+
+  /**
+   * Whether the state is at a skipped index, perhaps only between two writes. Making that hash for a member with a shorter
+   * period would cost this node as many digests as that member takes.
+   */
+  private hasJustSkipped(index: number): boolean {
+    const { stateHashes, applied, clock } = this.parts;
+    if (applied.current !== index || stateHashes.inPlaceOf(index) === undefined) return false;
+    return this.quiet.index !== index || clock.now() - this.quiet.since < quietMs;
   }
 
   private hashAt(index: number): StateHash | undefined {

@@ -23,6 +23,12 @@ describe('the digests for comparisons take at most a twentieth of the time', () 
     expect(Math.max(...sharesOf(cluster, () => cluster.run(131_072, 8_000)))).toBeLessThanOrEqual(0.05);
   });
 
+  it('on a leader whose followers make every hash', () => {
+    const cluster = clusterOf('150 0 old:0');
+    cluster.run(10_000, 200);
+    expect(sharesOf(cluster, () => cluster.run(60_000, 200))[0]).toBeLessThanOrEqual(0.05);
+  });
+
   it('with a pause after each write', () => {
     const cluster = clusterOf('150 150 150');
     const trickle = () => {
