@@ -87,8 +87,8 @@ describe.each([
   '150 old:0 old:0',
 ])('members whose digests take %s ms', (members) => {
   const ids = [...'abcde'.slice(0, members.split(' ').length)];
-  // Members of 0.13.0 cannot keep up with more than 128 entries for each digest.
-  const rates = members.includes('old:150') ? [60, 300, 800] : [60, 800, 5_000];
+  // A member of 0.13.0 needs the time for a digest every 128 entries, and so does a voter under a leader of 0.13.0.
+  const rates = /old:150|^old.* 150/.test(members) ? [60, 300, 800] : [60, 800, 4_700];
 
   it('raise no alarm while their states are equal', () => {
     const cluster = clusterOf(members);
@@ -136,6 +136,16 @@ it('a leader that is always behind its followers still finds a difference', () =
   cluster.members.b.error = 1;
   cluster.run(10_000, 850);
   expect(cluster.members.a.applied.current).toBeLessThan(cluster.log.length - 500);
+  expect(cluster.stopped).toEqual(['b']);
+});
+
+it('a leader of 0.13.0 whose voter cannot make every hash reports a difference, and stops the member at a lower load', () => {
+  const cluster = clusterOf('old:0 old:0 150');
+  cluster.run(10_000, 4_700);
+  cluster.members.b.error = 1;
+  cluster.run(1_000, 4_700);
+  expect(cluster.members.a.differing.members).toEqual(['b']);
+  cluster.run(10_000, 500);
   expect(cluster.stopped).toEqual(['b']);
 });
 
