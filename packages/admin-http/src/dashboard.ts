@@ -1,3 +1,4 @@
+import type { PlainRequest } from '@raft/middleware/internal';
 import { page, policy } from './generated/page.js';
 
 /** The dashboard. The page is static and public: it fetches its data from the other routes, with the user's token. */
@@ -13,7 +14,7 @@ export function dashboardPage(): Response {
 }
 
 /** Sends a browser to the dashboard; undefined for other clients. The location is relative, for proxies that add a path. */
-export function toDashboard({ url, headers }: Request, base: string): Response | undefined {
+export function toDashboard({ url, headers }: PlainRequest, base: string): Response | undefined {
   if (!headers.get('accept')?.includes('text/html')) return undefined;
   const depth = new URL(url).pathname.split('/').length - 2;
   const location = `${'../'.repeat(depth) || './'}${`${base}/dashboard`.slice(1)}`;

@@ -1,4 +1,5 @@
 import type { Pacer } from '@raft/core/internal';
+import type { PlainRequest } from '@raft/middleware/internal';
 import { type AdminOperation, accessTo, type OperationRoute } from '@raft/wire/client';
 import type { z } from 'zod';
 import type { Identities } from './access/identify.js';
@@ -27,7 +28,7 @@ export interface Services {
 }
 
 export interface Call<Q, B> extends Services {
-  readonly request: Request;
+  readonly request: PlainRequest;
   readonly caller: Caller;
   /** Whether the caller is a user of the map. */
   readonly isUser: boolean;

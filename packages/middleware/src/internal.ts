@@ -4,5 +4,7 @@
  * @module
  */
 
-export { send as sendResponse } from './adapters/node-http.js';
+export { type PlainRequest, plainRequestOf } from './adapters/node-http.js';
+export { send as sendResponse } from './adapters/send.js';
 export { leaderUrlOf } from './leader-url.js';
+export { isForbiddenWrite } from './rules/reject-cross-site.js';

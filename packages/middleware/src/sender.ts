@@ -1,9 +1,12 @@
-const senders = new WeakMap<Request, string>();
+const senders = new WeakMap<object, string>();
 
 /** Notes the address at the other end of the request's connection. */
 export function setSender(request: Request, address: string | undefined): void {
   if (address !== undefined) senders.set(request, address);
 }
+
+/** Whether the request has come over a connection. */
+export const hasSender = (request: object): boolean => senders.has(request);
 
 /** Without a known address, the word `unknown` still keeps the client's own `X-Forwarded-For` from being the last entry. */
 export const senderOf = (request: Request): string => senders.get(request) ?? 'unknown';

@@ -190,15 +190,15 @@ describe('a body', () => {
   });
 
   it.each([
-    ['is down', closedServer],
-    ['responds without reading it', () => serve((_, response) => response.writeHead(413).end('too large'))],
-  ])('does not block its client if the leader %s', async (_, startLeader) => {
+    ['is down', 503, closedServer],
+    ['responds without reading it', 413, () => serve((_, response) => response.writeHead(413).end('too large'))],
+  ])('does not block its client if the leader %s', async (_, status, startLeader) => {
     const { port } = await followerOf(await startLeader());
     const agent = new Agent({ keepAlive: true });
     onTestFinished(() => agent.destroy());
     const sent = request({ host: '127.0.0.1', port, method: 'POST', agent }).end(Buffer.alloc(32 * 1024 * 1024));
     const [[response]] = await Promise.all([once(sent, 'response'), once(sent, 'finish')]);
-    expect([413, 503]).toContain(response.statusCode);
+    expect(response.statusCode).toBe(status);
   });
 });
 
@@ -230,7 +230,7 @@ describe('a write that fails', () => {
     const { port } = await closedServer();
     const spy = vi.spyOn(dns, 'lookup').mockImplementation((_, __, done) => process.nextTick(done, null, addresses));
     onTestFinished(() => spy.mockRestore());
-    const cause = { cause: expect.any(AggregateError) };
+    const cause = expect.any(AggregateError);
     await expect(send(`http://${hostName}:${port}`)).rejects.toMatchObject({ ...neverSent, cause });
   });
 

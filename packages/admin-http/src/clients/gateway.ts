@@ -50,7 +50,7 @@ export class ClientGateway {
     try {
       const request = handshakeOf(message);
       this.#checkName(request);
-      await rejectForeignPages(request, this.#options.corsOrigins ?? []);
+      rejectForeignPages(request, this.#options.corsOrigins ?? []);
       const server = this.#server ?? (await this.#createServer());
       const permit = await this.#admit(request, message);
       const resultsInCodec = new URL(request.url).searchParams.get('results') === 'codec';

@@ -1,9 +1,9 @@
 import { RaftError } from '@raft/core';
 import { isFixedHost } from '@raft/core/extensions';
-import { rejectCrossSite } from '@raft/middleware';
+import { isForbiddenWrite, type PlainRequest } from '@raft/middleware/internal';
 
-export async function rejectForeignPages(request: Request, allowedOrigins: readonly string[]): Promise<void> {
-  if ((await rejectCrossSite(allowedOrigins)(request, { onResponse() {} })) === undefined) return;
+export function rejectForeignPages(request: PlainRequest, allowedOrigins: readonly string[]): void {
+  if (!isForbiddenWrite(request, allowedOrigins)) return;
   const origin = request.headers.get('origin') ?? '';
   const message = `the origin ${origin} is not allowed to make changes; to allow it, add it to corsOrigins`;
   throw new RaftError('RAFT_FORBIDDEN', message);
@@ -12,7 +12,7 @@ export async function rejectForeignPages(request: Request, allowedOrigins: reado
 /**
  * Protects a loopback server from DNS rebinding: a page whose name resolves to 127.0.0.1 would count as same-origin.
  */
-export function rejectForeignNames({ url }: Request): void {
+export function rejectForeignNames({ url }: PlainRequest): void {
   const { hostname } = new URL(url);
   if (isFixedHost(hostname)) return;
   const next = 'use 127.0.0.1, or set the option access, or set allowUnauthenticated behind a proxy';

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../middleware.js';
-import { contextOf, requestOf, send } from './node-http.js';
+import { contextOf, requestOf } from './node-http.js';
+import { send } from './send.js';
 
 type ConnectHandler = (request: IncomingMessage, response: ServerResponse, next: (error?: unknown) => void) => void;
 

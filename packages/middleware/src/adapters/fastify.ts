@@ -1,7 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isOfLeader } from '../forward.js';
 import type { Middleware } from '../middleware.js';
-import { contextOf, requestOf, send } from './node-http.js';
+import { contextOf, requestOf } from './node-http.js';
+import { send } from './send.js';
 
 interface Reply {
   readonly raw: ServerResponse;

@@ -1,7 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../middleware.js';
 import { setOriginalUrl } from '../original-url.js';
-import { contextOf, requestOf, send, urlOf } from './node-http.js';
+import { contextOf, requestOf, urlOf } from './node-http.js';
+import { send } from './send.js';
 
 interface KoaContext {
   readonly req: IncomingMessage;
