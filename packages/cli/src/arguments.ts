@@ -1,4 +1,4 @@
-import { parseSize } from '@raft/config/internal';
+import { parseSize } from '@raft/config/words';
 import { parseDuration } from '@raft/core/internal';
 import { InvalidArgumentError } from 'commander';
 

@@ -1,9 +1,12 @@
 #!/usr/bin/env node
 import { fstatSync } from 'node:fs';
 import { constants } from 'node:os';
-import { createInterface } from 'node:readline/promises';
 import { addAbortSignal } from 'node:stream';
+import type { Io } from './io.js';
 import { standardOutput } from './output/standard-output.js';
+import { cliVersion } from './version.js';
+
+const args = process.argv.slice(2);
 
 // A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process, so
 // it is held until the command has begun. Then it is sent again, and ends any command that does not listen for it.
@@ -16,7 +19,9 @@ process.on('SIGHUP', hold);
 const stopSignals = ['SIGINT', 'SIGTERM'] as const;
 const exitEarly = (signal: NodeJS.Signals): void => process.exit(128 + constants.signals[signal]);
 if (process.pid === 1) for (const signal of stopSignals) process.on(signal, exitEarly);
-const { run } = await import('./program.js');
+// The version needs nothing of the program.
+const isVersion = args.length === 1 && (args[0] === '--version' || args[0] === '-V');
+const run = isVersion ? printVersion : await (await import('./program.js')).prepare(args);
 // A signal that arrived while a module was running reaches `hold` only in the event loop's next iteration.
 setImmediate(() =>
   setImmediate(() => {
@@ -31,7 +36,7 @@ const { out, outBytes, sync } = standardOutput();
 // A log that cannot be written must not stop a node.
 process.stderr.on('error', () => {});
 
-process.exitCode = await run(process.argv.slice(2), {
+process.exitCode = await run({
   out,
   outBytes,
   input: () => addAbortSignal(stop.signal, process.stdin),
@@ -45,6 +50,7 @@ process.exitCode = await run(process.argv.slice(2), {
   signal: stop.signal,
   async ask(question) {
     if (process.stdin.isTTY !== true) throw new Error('stdin is not a terminal');
+    const { createInterface } = await import('node:readline/promises');
     const terminal = createInterface({ input: process.stdin, output: process.stderr });
     try {
       return await terminal.question(question, { signal: stop.signal });
@@ -54,3 +60,8 @@ process.exitCode = await run(process.argv.slice(2), {
   },
 });
 sync();
+
+function printVersion(io: Io): number {
+  io.out(`${cliVersion()}\n`);
+  return 0;
+}

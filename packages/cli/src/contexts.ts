@@ -4,7 +4,6 @@ import { invalidArgument, makeDirectoryDurably, replaceDurably } from '@raft/cor
 import type { TlsPaths } from './connection/tls.js';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';
-import { textOf } from './text.js';
 
 /** The saved endpoints and credentials of a cluster. */
 export interface Context extends TlsPaths {
@@ -26,12 +25,14 @@ function fileOf({ XDG_CONFIG_HOME: xdg, APPDATA: windows, HOME: home }: Io['env'
   return folder ? join(folder, 'raft', 'contexts.json') : null;
 }
 
-export function readContexts(env: Io['env']): Contexts {
+export async function readContexts(env: Io['env']): Promise<Contexts> {
   const file = fileOf(env);
   if (file === null) return none;
   let text: string;
   try {
-    text = textOf(readFileSync(file), file);
+    const bytes = readFileSync(file);
+    // Loaded on demand, so that a command without this file starts sooner.
+    text = (await import('./text.js')).textOf(bytes, file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return none;
     throw error;

@@ -1,31 +1,10 @@
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import { RaftError } from '@raft/core';
 import { invalidArgument, quotesApplication } from '@raft/core/internal';
 import { Command, CommanderError, Option } from 'commander';
 import { endpoints, milliseconds } from './arguments.js';
-import { addCertificateCommands } from './commands/certs.js';
-import { addCheckCommands } from './commands/check.js';
-import { addClusterCommands } from './commands/cluster.js';
-import { addCompletionCommand } from './commands/completion.js';
-import { addConfigCommands } from './commands/config.js';
-import { addConsoleCommand } from './commands/console.js';
-import { addContextCommands } from './commands/context.js';
-import { addCronCommands } from './commands/cron.js';
-import { addDevCommand } from './commands/dev.js';
-import { addInitCommand } from './commands/init.js';
-import { addKvCommands } from './commands/kv.js';
-import { addLeaseCommands } from './commands/lease.js';
-import { addLockCommand } from './commands/lock.js';
+import { type AddCommands, loadCommands } from './command-table.js';
 import { withCommandApart } from './commands/lock-arguments.js';
-import { addLogCommands } from './commands/log.js';
-import { addMemberCommands } from './commands/members.js';
-import { addQueueCommands } from './commands/queue.js';
-import { addRecoveryCommands } from './commands/recovery.js';
-import { addRoleCommands } from './commands/role.js';
-import { addStartCommand } from './commands/start.js';
-import { addStateCommands } from './commands/state.js';
-import { addStorageCommands } from './commands/storage.js';
-import { addUserCommands } from './commands/user.js';
 import { defaultEndpoint } from './connection/endpoint.js';
 import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
 import type { Io } from './io.js';
@@ -57,53 +36,10 @@ function passDir(program: Command, command: Command): void {
   }
 }
 
-/** Adds the commands under the headings of `raft --help`. */
-function addCommands(program: Command, shell: Shell): void {
-  program.commandsGroup('Set up and run a cluster:');
-  addDevCommand(program, shell);
-  addInitCommand(program, shell);
-  addStartCommand(program, shell);
-  addConfigCommands(program, shell);
-  addCertificateCommands(program, shell);
-  addCheckCommands(program, shell);
-
-  program.commandsGroup('Inspect a cluster:');
-  addClusterCommands(program, shell);
-  addConsoleCommand(program, shell);
-
-  program.commandsGroup('Change members and the leader:');
-  addMemberCommands(program, shell);
-
-  program.commandsGroup('Work with keys, locks and jobs:');
-  addKvCommands(program, shell);
-  addLeaseCommands(program, shell);
-  addLockCommand(program, shell);
-  addQueueCommands(program, shell);
-  addCronCommands(program, shell);
-
-  program.commandsGroup('Work with the state machine:');
-  addStateCommands(program, shell);
-
-  program.commandsGroup('Control access:');
-  addRoleCommands(program, shell);
-  addUserCommands(program, shell);
-
-  program.commandsGroup('Back up and repair:');
-  addRecoveryCommands(program, shell);
-  addStorageCommands(program, shell);
-  addLogCommands(program, shell);
-
-  program.commandsGroup('Use this tool:');
-  addContextCommands(program, shell);
-  addCompletionCommand(program, shell);
-  // The implicit `help` would be in no group.
-  program.helpCommand(true);
-}
-
-export function makeProgram(shell: Shell): Command {
-  const { io } = shell;
+/** The program with its own options, and no command. */
+function bareProgram(): Command {
   const program = new Command('raft').description('Runs, inspects and administers Raft clusters.');
-  program
+  return program
     .option(
       '-e, --endpoint <urls>',
       `HOST:PORT or URL of any node's admin API; RAFT_ENDPOINT (else ${defaultEndpoint})`,
@@ -125,12 +61,29 @@ export function makeProgram(shell: Shell): Command {
     .version(cliVersion(), '-V, --version', 'print the version')
     .hook('preSubcommand', checkNamespace)
     .hook('preAction', passDir)
-    .exitOverride()
-    .configureOutput({
-      writeOut: io.out,
-      writeErr: io.note,
-      outputError: (text, write) => write(withoutOptionValue(text)),
-    });
+    .exitOverride();
+}
+
+/** The first word that is neither an option of the program nor its value. Undefined if the parser stops before it. */
+function commandNameIn(args: readonly string[]): string | undefined {
+  const silent = { writeOut() {}, writeErr() {} };
+  try {
+    return bareProgram()
+      .configureOutput(silent)
+      .parseOptions([...args]).operands[0];
+  } catch {
+    // The run reports it.
+    return undefined;
+  }
+}
+
+export function makeProgram(shell: Shell, addCommands: AddCommands): Command {
+  const { io } = shell;
+  const program = bareProgram().configureOutput({
+    writeOut: io.out,
+    writeErr: io.note,
+    outputError: (text, write) => write(withoutOptionValue(text)),
+  });
   addCommands(program, shell);
   program.addHelpText(
     'after',
@@ -141,6 +94,16 @@ export function makeProgram(shell: Shell): Command {
 
 /** Runs one command line, without the program's name, and resolves with its exit code. */
 export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
+  return (await prepare(args))(io);
+}
+
+/** Loads the modules that a command line needs, and returns the function that runs it. */
+export async function prepare(args: readonly string[]): Promise<(io: Io) => Promise<ExitCode>> {
+  const addCommands = await loadCommands(commandNameIn(args));
+  return (io) => runWith(addCommands, args, io);
+}
+
+async function runWith(addCommands: AddCommands, args: readonly string[], io: Io): Promise<ExitCode> {
   let code: ExitCode = ExitCode.healthy;
   const act: Shell['act'] =
     (work) =>
@@ -148,7 +111,7 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
       code = await work(...args);
     };
   const terminal = terminalOf(io);
-  const program = makeProgram({ io: terminal, act });
+  const program = makeProgram({ io: terminal, act }, addCommands);
   try {
     await program.parseAsync(withCommandApart(args, program), { from: 'user' });
     return code;

@@ -1,5 +1,5 @@
 import { connect } from '@raft/client';
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import { CommandRejected } from '@raft/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../../admin-http/test/support/single-node.js';

@@ -6,7 +6,5 @@
 
 export { describeConfig } from './describe.js';
 export { configJsonSchema } from './json-schema.js';
-export { forOperators } from './node/quotations.js';
 export type { ConfigGroup, ConfigKey } from './reference.js';
 export { configReference } from './reference.js';
-export { parseSize } from './values/size.js';

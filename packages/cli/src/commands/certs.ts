@@ -17,7 +17,7 @@ import { readCertificateFile } from '@raft/security/internal';
 import { type Command, Option } from 'commander';
 import { keepReplaced } from '../certs/replaced.js';
 import { revoke } from '../certs/revoke.js';
-import { readKeyPair } from '../connection/tls.js';
+import { readKeyPair } from '../connection/key-pair.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
 import { quoted } from '../init/files.js';

@@ -1,4 +1,4 @@
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';

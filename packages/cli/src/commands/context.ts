@@ -23,7 +23,7 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
         if (!invocation.options.endpoint?.length) {
           throw invalidArgument('pass --endpoint HOST:PORT or URL: the admin API of the cluster');
         }
-        const { endpoint, token, ...given } = targetOf(invocation.options, io.env);
+        const { endpoint, token, ...given } = await targetOf(invocation.options, io.env);
         await readTlsFiles(given, io.env);
         // Absolute, so that the context works in any directory.
         const [cacert, cert, key] = [given.cacert, given.cert, given.key].map((path) => path && resolve(path));
@@ -59,8 +59,8 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
     .command('list')
     .description('list the contexts')
     .action(
-      act((_, command: Command) => {
-        const { current, contexts } = readContexts(io.env);
+      act(async (_, command: Command) => {
+        const { current, contexts } = await readContexts(io.env);
         const rows = Object.entries(contexts).map(([name, { endpoint, token, cacert, cert, key }]) => {
           return { name, current: name === current, endpoint, hasToken: token !== undefined, cacert, cert, key };
         });

@@ -10,7 +10,9 @@ const isFlag = (word: string): boolean => /^-\D/.test(word);
  * with other arguments, or ignore a `--dry-run`.
  */
 export function withCommandApart(args: readonly string[], program: Command): readonly string[] {
-  const options = [...program.options, ...program.commands.find((one) => one.name() === 'lock')!.options];
+  const lock = program.commands.find((one) => one.name() === 'lock');
+  if (lock === undefined) return args;
+  const options = [...program.options, ...lock.options];
   const [first = 0, , start] = operandsIn(args, options);
   if (args[first] !== 'lock' || start === undefined) return args;
   const isOurs = (word: string): boolean =>

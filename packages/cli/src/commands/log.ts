@@ -1,4 +1,4 @@
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import { EntryType, jsonCodec, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';

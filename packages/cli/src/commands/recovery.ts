@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import type { ResolvedConfig } from '@raft/config';
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type Command, Option } from 'commander';

@@ -1,6 +1,6 @@
 import type { ClusterProblem, ClusterView } from '@raft/admin-http';
 import { writeLatencyOf } from '@raft/admin-http/internal';
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import type { MachineInfo } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';

@@ -1,4 +1,4 @@
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
+import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { adminClient } from '@raft/admin-http/internal';
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
 import { isPlainOnNetwork } from '@raft/core/extensions';
@@ -36,7 +37,7 @@ export class Connection {
       const fetch = await fetchIn(dir, flags, Math.min(timeout, 2 ** 31 - 1));
       return new Connection(io, { dir, endpoint: [directoryUrl], isDefault: false }, timeout, fetch);
     }
-    const target = targetOf(flags, io.env);
+    const target = await targetOf(flags, io.env);
     return new Connection(io, target, flags.timeout, repeatingReads(await fetchFor(target, io.env)));
   }
 

@@ -39,10 +39,10 @@ export function credentialsOf(flags: TlsPaths, env: Io['env'], saved?: Context):
 }
 
 /** A context's credentials are used only with its own endpoints. */
-export function targetOf(flags: TargetFlags, env: Io['env']): Target {
+export async function targetOf(flags: TargetFlags, env: Io['env']): Promise<Target> {
   const fromEnv = flags.context === undefined && env.RAFT_ENDPOINT ? endpoints(env.RAFT_ENDPOINT) : undefined;
   const given = flags.endpoint ?? fromEnv;
-  const saved = given === undefined ? chosenContext(flags, env) : undefined;
+  const saved = given === undefined ? await chosenContext(flags, env) : undefined;
   const credentials = credentialsOf(flags, env, saved);
   const written = given ?? saved?.endpoint;
   const endpoint = endpointUrls(written ?? [defaultEndpoint.replace('http://', '')], usesTls(credentials));
@@ -59,8 +59,8 @@ export function targetOf(flags: TargetFlags, env: Io['env']): Target {
   return { ...credentials, endpoint, isDefault: written === undefined };
 }
 
-function chosenContext({ context }: TargetFlags, env: Io['env']): Context | undefined {
-  const contexts = readContexts(env);
+async function chosenContext({ context }: TargetFlags, env: Io['env']): Promise<Context | undefined> {
+  const contexts = await readContexts(env);
   const name = context ?? (env.RAFT_CONTEXT || contexts.current);
   return name === null ? undefined : contextNamed(contexts, name);
 }

@@ -1,7 +1,4 @@
-import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { type TlsFilesOptions, tlsFiles } from '@raft/security';
-import { readCertificateFile } from '@raft/security/internal';
 import type { Io } from '../io.js';
 
 /** The paths of the files for TLS to the admin API. */
@@ -14,24 +11,16 @@ export interface TlsPaths {
 
 export const usesTls = ({ cacert, cert, key }: TlsPaths): boolean => (cacert ?? cert ?? key) !== undefined;
 
-/** Reads a certificate and its key, which RAFT_PASSPHRASE decrypts. */
-export function readKeyPair(files: TlsFilesOptions, { RAFT_PASSPHRASE }: Io['env']): { cert: string; key: string } {
-  try {
-    return tlsFiles({ ...files, keyPassphrase: RAFT_PASSPHRASE || undefined, checkIntervalMs: 0 }).current;
-  } catch (cause) {
-    const message = RaftError.from(cause).message.replace('keyPassphrase', 'RAFT_PASSPHRASE');
-    throw new RaftError('RAFT_INVALID_CONFIG', message, { cause });
-  }
-}
-
 /** Reads the files, as options of a TLS connection. Rejects if they are unusable. */
 export async function readTlsFiles(
   { cacert, cert, key }: TlsPaths,
   env: Io['env'],
 ): Promise<{ ca?: string; cert?: string; key?: string }> {
   if (cert === undefined && key !== undefined) throw invalidArgument('a key needs its certificate: pass --cert');
+  // Loaded on demand, so that a command without these files starts sooner.
   return {
-    ...(cacert !== undefined && { ca: await readCertificateFile(cacert) }),
-    ...(cert !== undefined && readKeyPair({ certFile: cert, keyFile: key ?? cert }, env)),
+    ...(cacert !== undefined && { ca: await (await import('@raft/security/internal')).readCertificateFile(cacert) }),
+    ...(cert !== undefined &&
+      (await import('./key-pair.js')).readKeyPair({ certFile: cert, keyFile: key ?? cert }, env)),
   };
 }

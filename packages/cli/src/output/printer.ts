@@ -1,4 +1,4 @@
-import { Document, Scalar, visit } from 'yaml';
+import { loadYaml } from '@raft/config/words';
 import { painted } from './colours.js';
 import { table } from './table.js';
 import { printable, type Terminal } from './terminal.js';
@@ -87,6 +87,7 @@ export class Printer {
   }
 
   #yaml(value: unknown): void {
+    const { Document, Scalar, visit } = loadYaml();
     const document = new Document(value);
     visit(document, {
       // Escapes have their meaning only within double quotes.

@@ -1,5 +1,5 @@
+import { optionKeys } from './option-keys.js';
 import * as optionNames from './option-names.js';
-import { optionKeys } from './tuning.js';
 
 /** The command for each method that messages name, given the member's id. */
 const commands: Readonly<Record<string, (id: string) => string>> = {

@@ -1,12 +1,10 @@
 import type { OptionChanges, RaftTuning } from '@raft/core';
-import { messageOverheadBytes, tuningEntries } from '@raft/core/internal';
+import { messageOverheadBytes } from '@raft/core/internal';
 import type { ResolvedConfig } from '../schema/config.js';
 import { valueIn, withValues } from './changes.js';
+import { optionKeys } from './option-keys.js';
 
 type Option = keyof RaftTuning;
-
-/** The full name of the key of each tuning option that has one. */
-export const optionKeys = tuningEntries.flatMap(([option, { key }]) => (key ? [[option, key] as const] : []));
 
 /** The tuning options of `RaftNode` for a configuration. */
 export function tuningOf(config: ResolvedConfig): Partial<RaftTuning> {

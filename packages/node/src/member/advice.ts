@@ -1,4 +1,4 @@
-import { forOperators } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import type { RaftError } from '@raft/core';
 
 const calls =

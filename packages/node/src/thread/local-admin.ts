@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 import type { AdminServer } from '@raft/admin-http';
 import type { ConfiguredNode } from '@raft/config';
-import { describeConfig, forOperators } from '@raft/config/internal';
+import { describeConfig } from '@raft/config/internal';
+import { forOperators } from '@raft/config/words';
 import { lateLoad } from '@raft/core/internal';
 import type { FramedSocket } from '../local/socket.js';
 
