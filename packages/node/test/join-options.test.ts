@@ -34,6 +34,10 @@ it.each(['', 1, 'eu west', 'z'.repeat(129)])('joinCluster rejects the zone %j', 
   await expect(joinHere({ dir: newFolder(), zone })).rejects.toMatchObject(rejection);
 });
 
+it.each([false, 'debug', {}])('joinCluster rejects the logger %j', async (logger) => {
+  await expect(joinHere({ dir: newFolder(), logger })).rejects.toThrow('a logger, such as pino or console');
+});
+
 it('joinCluster rejects the id option if neither peers nor discovery is given', async () => {
   await expect(joinHere({ dir: newFolder(), id: 'a' })).rejects.toThrow('neither peers nor discovery');
 });
