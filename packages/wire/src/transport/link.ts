@@ -28,14 +28,14 @@ export interface LinkEvents {
  * - `idle`: nothing to send.
  * - `dialling`: messages wait for the connection.
  * - `up`: connected. Here and in `dialling`, `replacement` is a newer dial that will take over.
- * - `backoff`: a dial failed. Messages are dropped; if there were any, the link dials again after the delay.
+ * - `backoff`: a dial failed. Messages are dropped for the same `reason`; if there were any, the link dials again after the delay.
  * - `closed`: final.
  */
 type State =
   | { readonly name: 'idle' }
   | { readonly name: 'dialling'; readonly connection: Dialled; replacement?: Dialled | undefined }
   | { readonly name: 'up'; readonly connection: Dialled; readonly since: number; replacement: Dialled | undefined }
-  | { readonly name: 'backoff'; readonly timer: Timer; wanted: boolean }
+  | { readonly name: 'backoff'; readonly timer: Timer; readonly reason: string; wanted: boolean }
   | { readonly name: 'closed' };
 
 /** A connection that lasted this long was stable, so the next dial needs no backoff. */
@@ -105,7 +105,7 @@ export class Link {
     this.open();
     if (this.state.name === 'backoff') {
       this.state.wanted = true;
-      this.events.onLoss('it is not connected');
+      this.events.onLoss(this.state.reason);
     } else if (this.state.name !== 'closed') {
       if (this.purpose.lane === 'control') this.sendUrgent(message);
       else this.sendBulk(message);
@@ -342,15 +342,15 @@ export class Link {
       this.backoff.reset();
       this.state = { name: 'idle' };
     } else {
-      this.backOff();
+      this.backOff(reason.message);
     }
     this.events.onLoss(reason.message);
     if (reason.code === 'RAFT_CONNECTION_FAILED') this.events.onClosed(state.name === 'up');
   }
 
-  private backOff(): void {
+  private backOff(reason: string): void {
     const timer = this.environment.context.clock.setTimer(() => this.endBackoff(), this.backoff.next());
-    this.state = { name: 'backoff', timer, wanted: false };
+    this.state = { name: 'backoff', timer, reason, wanted: false };
   }
 
   /** Leaves the current state without reporting anything. */
