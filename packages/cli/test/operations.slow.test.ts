@@ -56,7 +56,7 @@ it('a replacement by a voter, or a transfer to no voter, is rejected and changes
 it('a member may take the address of one that has stopped', async () => {
   await using cluster = await startCluster(['a', 'b', 'c']);
   const [moving, stopped] = cluster.members.filter((one) => one !== cluster.leader);
-  await stopped.close();
+  await Promise.all([stopped.close(), stopped.node.stop({ graceful: false })]);
   const address = `memory:${cluster.members.indexOf(stopped) + 1}`;
   const line = ['member', 'update', moving.node.nodeId, address, '--dry-run'];
   expect(await raft(line, { RAFT_ENDPOINT: cluster.leader.server.url })).toMatchObject({ code: 0 });

@@ -5,10 +5,10 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { TestCluster } from '../../../tooling/vitest/test-cluster.ts';
 import { raft } from './support/shell.js';
 
-async function clusterIn(zones: Record<string, string>) {
+async function clusterIn(zones: Record<string, string>, ids = ['a', 'b', 'c']) {
   const cluster = await new TestCluster((place) => ({
     node: new RaftNode({ ...place, zone: zones[place.nodeId], stateMachine: new KvStateMachine() }),
-  })).start(['a', 'b', 'c']);
+  })).start(ids);
   const { node } = cluster.follower;
   const server = adminServer(node, { port: 0 });
   await server.start();
@@ -29,6 +29,24 @@ it('status and members end with the zones, if any member has one', async () => {
       .poll(() => run(...words).then(lastColumn), { timeout: 30_000 })
       .toEqual(['ZONE', 'north', 'south', '-']);
   }
+});
+
+it('a change of voters warns if one zone could then end the quorum, also in a dry run', async () => {
+  const { node, run } = await clusterIn({ a: 'north', b: 'south', c: 'west', d: 'north' }, [...'abcd']);
+  await expect.poll(() => node.clusterInfo().nodes.every(({ zone }) => zone !== undefined)).toBe(true);
+  expect(await run('member', 'demote', 'd', '-y')).toMatchObject({ code: 0, notes: '' });
+  await node.barrier();
+  const warning = 'warning: afterwards, losing zone north would lose the quorum: it has 2 of the 4 voters (a, d)';
+  expect((await run('member', 'promote', 'd', '--dry-run')).notes).toContain(warning);
+  expect((await run('member', 'promote', 'a', '--dry-run')).notes).not.toContain('warning');
+  expect((await run('member', 'remove', 'c', '--dry-run')).notes).toContain('losing zone south');
+});
+
+it('adding a member again says that nothing was changed', async () => {
+  const { node, run } = await clusterIn({});
+  const [{ id, address, port }] = node.clusterInfo().nodes;
+  const { out } = await run('member', 'add', id, `${address}:${port}`, '-y');
+  expect(out).toBe(`${id} is a member already, and nothing was changed\n`);
 });
 
 it('status has no such column without zones', async () => {

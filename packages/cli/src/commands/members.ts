@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeStatus } from '@raft/admin-http';
 import { isIndeterminate, RaftError } from '@raft/core';
-import { Backoff, invalidArgument } from '@raft/core/internal';
+import { Backoff, invalidArgument, zoneRiskOfChange } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
@@ -31,6 +31,14 @@ function notAMember(id: string, { cluster }: NodeStatus): RaftError | null {
 
 function isVoter(id: string, { cluster }: NodeStatus): boolean {
   return cluster.nodes.some((one) => one.id === id && one.suffrage === 'voter');
+}
+
+/** Warns if one zone could end the quorum once the member votes, or no longer does. */
+function warnOfZones({ io }: Invocation, { cluster }: NodeStatus, id: string, votes: boolean): void {
+  const before = cluster.nodes.filter(({ suffrage }) => suffrage === 'voter').map((one) => one.id);
+  if (before.includes(id) === votes) return;
+  const risk = zoneRiskOfChange(cluster.nodes, before, votes ? [...before, id] : before.filter((one) => one !== id));
+  if (risk !== null) io.noteLine(`warning: afterwards, ${risk.message}`);
 }
 
 /** Makes a change once it is confirmed; with `--dry-run`, has the leader check it. Null when nothing was changed. */
@@ -63,11 +71,15 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
         ) => {
           const invocation = Invocation.of(command, io);
           const target = { id, ...addressOf(where), ...(learner === true && { learner }) };
-          const { client } = await invocation.anyNode();
+          const { client, status } = await invocation.anyNode();
+          const isMember = notAMember(id, status) === null;
+          if (isMember && learner !== true) warnOfZones(invocation, status, id, true);
           const done = await change(invocation, `add ${id} at ${where}`, (guard) =>
             client.addNode(target, { ...guard, wait }),
           );
-          if (done !== null) invocation.print.one('change', done, `${id} is a member`);
+          const isSame = isMember && done?.index === status.cluster.configurationIndex;
+          const rest = isSame ? ' already, and nothing was changed' : '';
+          if (done !== null) invocation.print.one('change', done, `${id} is a member${rest}`);
           return ExitCode.healthy;
         },
       ),
@@ -81,14 +93,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
       act(async (id: string, where: string, _, command: Command) => {
         const invocation = Invocation.of(command, io);
         const target = { id, ...addressOf(where) };
-        const { client, status } = await invocation.anyNode();
-        const occupant = status.cluster.nodes.find(
-          (one) => one.id !== id && one.address === target.address && one.port === target.port,
-        );
-        if (occupant !== undefined && (await invocation.statusOf(occupant)) !== null) {
-          const next = `give the address of ${id}, or move ${occupant.id} first`;
-          throw new RaftError('RAFT_INVALID_PEER', `${occupant.id} runs at ${where}, and nothing was changed: ${next}`);
-        }
+        const { client } = await invocation.anyNode();
         const done = await change(invocation, `move ${id} to ${where}`, (guard) => client.updateNode(target, guard));
         if (done !== null) invocation.print.one('change', done, `${id} is at ${where}`);
         return ExitCode.healthy;
@@ -117,6 +122,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
             invocation.print.one('change', same, unknown.message);
             return ExitCode.healthy;
           }
+          warnOfZones(invocation, status, id, name === 'promote');
           const done = await change(invocation, what(id), (guard) => client[method](id, guard));
           if (done !== null) invocation.print.one('change', done, `${id} ${text}`);
           return ExitCode.healthy;

@@ -79,6 +79,7 @@ export class Membership {
     const deadline = driver.time().now + timeoutMs;
     const left = (): number => Math.max(1, deadline - driver.time().now);
     await newMembers.checkStorage(member.id);
+    await this.checkAddress(member.id, member);
     const added = await this.change(plan, left(), options);
     return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, left(), options);
   }
@@ -100,6 +101,7 @@ export class Membership {
       const message = `'${id}' is the leader and has its data, so nothing was changed: run transferLeadership() before replacing its storage`;
       throw new RaftError('RAFT_INVALID_PEER', message);
     }
+    await this.checkAddress(id, place);
     const reset = await this.change(planReset(id, place), timeoutMs, options);
     const willVote = memberOf(replica.configuration, id)?.promote === true && options?.dryRun !== true;
     return willVote ? this.untilVoter(id, timeoutMs, options) : reset;
@@ -170,6 +172,7 @@ export class Membership {
     timeoutMs: number,
     options?: MembershipOptions,
   ): Promise<MembershipResult> {
+    await this.checkAddress(id, { address, port });
     return this.change(planUpdate(id, address, port), timeoutMs, options);
   }
 
@@ -187,6 +190,7 @@ export class Membership {
       const next = `to put an empty node in its place, use replaceNode('${both.id}')`;
       throw new RaftError('RAFT_INVALID_PEER', `${message}: ${next}`);
     }
+    for (const member of add) await this.checkAddress(member.id, member);
     if (options?.dryRun === true) return this.checkReplacement(add, remove, timeoutMs, options);
     for (const { id } of add) await this.parts.newMembers.checkStorage(id);
     const { signal } = options ?? {};
@@ -238,6 +242,18 @@ export class Membership {
     const { leadership, commit } = this.parts.replica;
     if (leadership === null || leadership.isTransferring || commit < leadership.firstIndex) return false;
     return this.isSettled() && !this.isChecking;
+  }
+
+  /** Checks an address that is new for this id. What is not given stays as it is. */
+  private async checkAddress(
+    id: string,
+    given: { readonly address?: string | undefined; readonly port?: number | undefined },
+  ): Promise<void> {
+    const before = memberOf(this.parts.replica.configuration, id);
+    const { address = before?.address, port = before?.port } = given;
+    if (typeof address !== 'string' || port === undefined) return;
+    if (address !== before?.address || port !== before.port)
+      await this.parts.newMembers.checkAddress({ id, address, port });
   }
 
   /** No change is in progress. */

@@ -1,6 +1,9 @@
 import { RaftError } from '../../contracts/errors.js';
+import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
+import { placeText } from '../../log/places.js';
 import { backupAdvice } from '../../util/advice.js';
+import type { AddressBook } from '../bootstrap/address-book.js';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probe, Probes } from '../identity/probes.js';
@@ -8,6 +11,7 @@ import type { Probe, Probes } from '../identity/probes.js';
 export interface NewMembersParts extends NodeContext {
   peers(): {
     readonly probes: Pick<Probes, 'of' | 'ask'>;
+    readonly members: Pick<AddressBook, 'dialled'>;
     readonly foreignMembers: { has(id: string): boolean };
     hasIncarnationMismatch(id: string): boolean;
   };
@@ -19,19 +23,30 @@ export class NewMembers {
 
   /** Throws if the node running under this member's id has lost the member's data: adding it again cannot help. */
   async checkStorage(id: string): Promise<void> {
-    const { replica, clock, peers } = this.parts;
+    const { replica, peers } = this.parts;
     if (id === replica.id || (memberOf(replica.configuration, id)?.incarnation ?? '') === '') return;
-    await new Promise<void>((resolve) => {
-      const timer = clock.setTimer(resolve, 2 * replica.options.heartbeatIntervalMs);
-      peers().probes.ask(id, () => {
-        timer.cancel();
-        resolve();
-      });
-    });
+    await this.answers(id);
     if (!peers().hasIncarnationMismatch(id)) return;
     const what = `node '${id}' is a member already, but was started with empty or replaced storage`;
     const next = `Start it with its original data, or reset the member with replaceNode('${id}')`;
     throw new RaftError('RAFT_IDENTITY_CONFLICT', `${what}. ${next}`, { details: { nodeId: id }, fatal: false });
+  }
+
+  /**
+   * Throws if another member runs at the address, so that the node cannot be there. One that does not answer may have
+   * been replaced by the node.
+   */
+  async checkAddress(node: PeerAddress): Promise<void> {
+    const { replica, peers } = this.parts;
+    const where = placeText(node);
+    const holder = replica.configuration.members.find((one) => one.id !== node.id && placeText(one) === where);
+    if (holder === undefined) return;
+    if (holder.id !== replica.id) {
+      const hasMoved = placeText(peers().members.dialled(holder.id) ?? holder) !== where;
+      if (hasMoved || !(await this.answers(holder.id))) return;
+    }
+    const next = `give the address of '${node.id}', or stop '${holder.id}' first`;
+    throw new RaftError('RAFT_INVALID_PEER', `member '${holder.id}' runs at ${where}, so nothing was changed: ${next}`);
   }
 
   /** Whether an operator must act: the node is unreachable, or belongs to another cluster. */
@@ -57,6 +72,18 @@ export class NewMembers {
       message = `${what}: start it, or correct the address with updateNode('${id}'). It stays a learner; ${next}`;
     }
     return new RaftError('RAFT_CATCH_UP_TIMEOUT', message, { details: { lag, reached, nodeId: id } });
+  }
+
+  /** Probes the peer now, and waits a short time for its response. */
+  private answers(id: string): Promise<boolean> {
+    const { replica, clock, peers } = this.parts;
+    return new Promise((resolve) => {
+      const timer = clock.setTimer(() => resolve(false), 2 * replica.options.heartbeatIntervalMs);
+      peers().probes.ask(id, () => {
+        timer.cancel();
+        resolve(true);
+      });
+    });
   }
 
   private isReached(id: string): boolean {

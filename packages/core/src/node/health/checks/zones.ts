@@ -1,6 +1,7 @@
 import type { HealthFinding } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
-import { crowdedVoters, isProven, type MemberFacts } from '../../membership/zones.js';
+import { zoneRiskOf } from '../../membership/zone-risk.js';
+import { isProven, type MemberFacts } from '../../membership/zones.js';
 import type { Crowding } from '../../monitoring/crowding.js';
 import type { BuiltInProbe } from '../run-probe.js';
 
@@ -16,20 +17,12 @@ export function zonesCheck({ replica, clock }: NodeContext, facts: MemberFacts, 
 }
 
 function findingOf(voters: readonly string[], facts: MemberFacts, hasLasted: boolean): HealthFinding {
-  const crowded = crowdedVoters(voters, facts);
-  if (crowded.length === 0) {
+  const message = zoneRiskOf(voters, facts);
+  if (message === null) {
     const unknown = voters.filter((id) => facts.zoneOf(id) === undefined);
     const caveat = unknown.length === 0 ? '' : `, but the zone of ${unknown.join(', ')} is unknown`;
     return { level: 'healthy', message: `no zone has half of the voters or more${caveat}` };
   }
-  const message = [...new Set(crowded.map((id) => facts.zoneOf(id)))]
-    .sort()
-    .map((zone) => {
-      const there = crowded.filter((id) => facts.zoneOf(id) === zone).sort();
-      const share = voters.length === 1 ? 'the only voter' : `${there.length} of the ${voters.length} voters`;
-      return `losing zone ${zone} would lose the quorum: it has ${share} (${there.join(', ')})`;
-    })
-    .join('; ');
   // A deploy passes through such states, but a voter that keeps restarting must not hide one that lasts.
   const isDue = hasLasted || voters.every((id) => isProven(id, facts));
   return isDue ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };

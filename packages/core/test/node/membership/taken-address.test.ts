@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { addressOf, TestCluster } from '../support/cluster.js';
+
+const changes = {
+  addNode: (node, { address, port }, options) => node.addNode('d', address, port, options),
+  updateNode: (node, { address, port }, options) => node.updateNode('c', address, port, options),
+  replaceNode: (node, { address, port }, options) => node.replaceNode('c', address, port, options),
+  replaceNodes: (node, place, options) => node.replaceNodes({ add: [{ ...place, id: 'd' }], remove: ['c'] }, options),
+};
+
+it.each(Object.entries(changes))('%s rejects the address of a running member, also in a dry run', async (_, change) => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  const leader = cluster.node('a');
+  await leader.transferLeadership('a');
+  const { index } = leader.configuration();
+  for (const holder of 'ab') {
+    for (const options of [{}, { dryRun: true }]) {
+      const rejection = { code: 'RAFT_INVALID_PEER', message: expect.stringContaining(`member '${holder}' runs at`) };
+      await expect(change(cluster.node('b'), addressOf(holder), options)).rejects.toMatchObject(rejection);
+    }
+  }
+  expect(leader.configuration().index).toBe(index);
+});
+
+it('a new id may take the address of a member that has only just stopped', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  const leader = cluster.node('a');
+  await leader.transferLeadership('a');
+  await cluster.node('c').stop({ graceful: false });
+  const { address, port } = addressOf('c');
+  await leader.addNode('d', address, port, { learner: true });
+  expect(leader.configuration().configuration.learners).toEqual(['d']);
+});
