@@ -140,6 +140,12 @@ export class Guard {
     return starts.filter((start) => this.mayRead(start));
   }
 
+  /** The keys that the user may write, with each bound as hexadecimal bytes. */
+  writableRanges(): [start: string, end: string | null][] {
+    const hexOf = (bytes: string): string => Buffer.from(bytes, 'latin1').toString('hex');
+    return this.#grants.write.ranges.map(({ start, end }) => [hexOf(start), end === null ? null : hexOf(end)]);
+  }
+
   lease(need: Need, id: string): void {
     if (this.#leases.has(`${need} ${id}`)) return;
     // Count all of the lease's keys towards the work limit before checking them. Their order differs between members,

@@ -52,6 +52,10 @@ export class RangeSet {
     }
   }
 
+  get ranges(): readonly KeyRange[] {
+    return this.#ranges;
+  }
+
   get isEmpty(): boolean {
     return this.#ranges.length === 0;
   }

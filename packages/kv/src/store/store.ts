@@ -12,7 +12,7 @@ export interface ReadableStore
   extends Readonly<Pick<Store, 'version' | 'changeNumber' | 'compactedNumber' | 'sequence' | 'restoredRevision'>> {
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
   readonly byBytes: Pick<Tree<KvRecord>, 'peek'>;
-  readonly leases: Pick<Leases, 'size' | 'get' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
+  readonly leases: Pick<Leases, 'size' | 'get' | 'view' | 'peek' | 'keysOf' | 'countKeys' | 'deadlineOf'>;
   readonly clock: Readonly<Pick<ElapsedClock, 'at' | 'clusterTime'>>;
   readonly history: ReadableHistory;
   readonly clientUrls: ReadonlyMap<string, string>;

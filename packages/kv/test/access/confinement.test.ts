@@ -183,6 +183,8 @@ const tables = {
     send: 'read',
     cases: {
       prefixes: always({ type: 'queue', read: 'prefixes' }),
+      writable: always({ type: 'queue', read: 'writable' }),
+      expiries: ({ p }) => [{ type: 'queue', read: 'expiries', keys: [`${p}k`] }],
       recipes: always({ type: 'queue', read: 'recipes', kind: 'lock', limit: 1 }),
       time: always({ type: 'queue', read: 'time' }),
       sequence: always({ type: 'queue', read: 'sequence' }),
@@ -308,6 +310,7 @@ it('listing queues and locks across namespaces reveals only those that the user 
   const list = async (query) => JSON.parse(await send(map, 'read', { type: 'queue', ...query }));
   const page = { read: 'recipes', kind: 'lock', name: 'x', limit: 1 };
   expect(await list({ read: 'prefixes' })).toEqual(['a/']);
+  expect(await list({ read: 'writable' })).toEqual([['612f', '6130']]);
   expect(await list({ read: 'queues', nested: true, now: 0 })).toMatchObject({
     queues: [{ namespace: 'a/' }],
     next: null,

@@ -169,7 +169,14 @@ export function queueQueryProblem(query: Fields): Problem {
     case 'time':
     case 'sequence':
     case 'prefixes':
+    case 'writable':
       return undefined;
+    case 'expiries': {
+      const { keys } = query;
+      const isList =
+        Array.isArray(keys) && keys.length <= maxJobsPerStep && keys.every((key) => typeof key === 'string');
+      return isList ? undefined : `keys must be an array of at most ${maxJobsPerStep} strings`;
+    }
     case 'recipes':
       if (!listedKinds.some((kind) => kind === query.kind)) return `kind must be one of ${listedKinds.join(', ')}`;
       return (

@@ -48,6 +48,13 @@ export function answerQueue(
       return map.store.version < since.elapsedClock ? null : map.store.clock.at(map.store.clock.clusterTime);
     case 'prefixes':
       return guard?.readablePrefixes() ?? [''];
+    case 'writable':
+      return guard?.writableRanges() ?? [['', null]];
+    case 'expiries':
+      return query.keys.map((key) => {
+        guard?.keys('read', { kind: 'one', key });
+        return expiryOf(map, key);
+      });
     case 'recipes': {
       const pairs = map.directories.entries(map.store.tree.peek(), query, guard);
       const { items, next } = pageOf(pairs, query.limit, ([key, record]) => [
@@ -101,6 +108,13 @@ function requestOf({ store, dateOffsetMs }: QueriedMap, key: string): { readonly
   // After an import the numbers can run ahead of the cluster time, and then give no date.
   if (dateOffsetMs === undefined || !isContenderKey(key) || clusterTime > store.clock.clusterTime) return {};
   return { requestedAt: Math.round(dateOffsetMs + clusterTime) };
+}
+
+function expiryOf({ store, dateOffsetMs }: QueriedMap, key: string): number | null {
+  const id = store.tree.peek().get(key)?.lease;
+  const lease = id ? store.leases.get(id) : undefined;
+  if (lease === undefined || dateOffsetMs === undefined) return null;
+  return Math.round(dateOffsetMs + store.leases.deadlineOf(lease));
 }
 
 export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number): KvQueueStatus {

@@ -297,6 +297,10 @@ export type KvQueueQuery =
   | { readonly read: 'sequence' }
   /** The prefixes that the caller may read. */
   | { readonly read: 'prefixes' }
+  /** The ranges of keys that the caller may write, as `[start, end]` in hexadecimal UTF-8. An `end` of null is open. */
+  | { readonly read: 'writable' }
+  /** For each key, the date at which its lease ends unless it is renewed; null if it has none, or the date is not known. */
+  | { readonly read: 'expiries'; readonly keys: readonly string[] }
   /**
    * A page of the keys of one kind of recipe, such as all locks, including those in nested namespaces. Keys include
    * their namespace, and those that the caller may not read are left out.
