@@ -97,7 +97,7 @@ describe('/map', () => {
   it('finds the map once the node runs', async () => {
     const node = newNode();
     const { get } = apiOf(node);
-    expect(await jsonOf(get('/map'))).toEqual({ available: false });
+    expect((await get('/map')).status).toBe(503);
     await node.start();
     expect([await jsonOf(get('/map')), await jsonOf(get('/map'))]).toEqual([{ available: true }, { available: true }]);
   });
@@ -105,7 +105,8 @@ describe('/map', () => {
   it('asks again after a failure that may pass', async () => {
     const { node, get } = await startApi();
     vi.spyOn(node, 'read').mockRejectedValueOnce(new RaftError('RAFT_NO_LEADER', 'no leader'));
-    expect([await jsonOf(get('/map')), await jsonOf(get('/map'))]).toEqual([{ available: false }, { available: true }]);
+    expect((await get('/map')).status).toBe(503);
+    expect(await jsonOf(get('/map'))).toEqual({ available: true });
   });
 
   it('does not take another state machine for the map', async () => {

@@ -12,14 +12,20 @@ const watchWaitMs = 2_000;
 const runsMap = new WeakMap<AnyNode, boolean>();
 
 async function hasMap(node: AnyNode): Promise<boolean> {
-  if (runsMap.has(node) || node.state !== 'running') return runsMap.get(node) ?? false;
+  if (!runsMap.has(node)) runsMap.set(node, await answersAsMap(node));
+  return runsMap.get(node)!;
+}
+
+/** Throws while the node cannot tell, as during its start. */
+async function answersAsMap(node: AnyNode): Promise<boolean> {
+  const wasRunning = node.state === 'running';
   try {
     const { value } = await node.read({ type: 'history' } as never, { consistency: 'local' });
-    runsMap.set(node, typeof Object(value).oldestRevision === 'number');
+    return typeof Object(value).oldestRevision === 'number';
   } catch (error) {
-    if (!RaftError.from(error).retryable) runsMap.set(node, false);
+    if (!wasRunning || node.state !== 'running' || RaftError.from(error).retryable) throw error;
+    return false;
   }
-  return runsMap.get(node) ?? false;
 }
 
 export const clusterRoutes: readonly Route[] = [
@@ -42,7 +48,7 @@ export const clusterRoutes: readonly Route[] = [
   route('GET /map', {
     role: 'read',
     allowsUsers: true,
-    summary: 'Whether the state machine answers the queries of `@raft/kv`.',
+    summary: 'Whether the state machine answers the queries of `@raft/kv`. Fails until the node has started.',
     handle: async ({ node }) => ({ available: await hasMap(node) }),
   }),
   route('POST /watch', {
