@@ -8,6 +8,7 @@ const readTimeoutMs = 4_000;
 export class Rejection extends Error {
   constructor(
     readonly status: number,
+    readonly code: string,
     detail: string,
   ) {
     super(detail);
@@ -45,8 +46,10 @@ async function request(path: string, init: RequestInit = {}): Promise<Response> 
   if (!hasType(response, 'application/problem+json')) return response;
   const problem = await problemIn(response);
   if (problem === undefined) throw new ForeignResponse(response);
-  const { detail, indeterminate } = problem;
-  throw new Rejection(response.status, indeterminate ? `${detail}. It may have taken effect` : detail);
+  const { indeterminate } = problem;
+  // The user has filled in a form, and knows nothing of the transaction that the page has made of it.
+  const detail = problem.detail.replace(/\bthen\[\d+\]: /, '');
+  throw new Rejection(response.status, problem.code, indeterminate ? `${detail}. It may have taken effect` : detail);
 }
 
 async function resultOf<T>(path: string, init: RequestInit): Promise<T> {

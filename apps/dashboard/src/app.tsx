@@ -5,11 +5,13 @@ import { type Access, get, hasToken, messageOf, Rejection, setToken } from './ap
 import { ConsoleContext, type Session } from './context.js';
 import { Locks } from './data/coordination.js';
 import { DataPage, MapPage } from './data/page.js';
+import { everyKey, loadWritable } from './data/permissions.js';
 import { Headline } from './headline.js';
 import { QueuePage } from './jobs/queue.js';
 import { Queues } from './jobs/queues.js';
 import { Schedules } from './jobs/schedules.js';
 import { MemberPage } from './member/page.js';
+import { useActions } from './notices.js';
 import { Overview } from './overview/page.js';
 import { Failure } from './parts.js';
 import { Runbook } from './runbook.js';
@@ -90,21 +92,19 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
   const [asked = '', ...rest] = useRoute();
   const isShown = !access.isUser || ['data', 'locks', 'queues', 'schedules'].includes(asked);
   const [page, part = '', detail = '', namespace = ''] = isShown ? [asked, ...rest] : (['data'] as const);
-  const [notice, setNotice] = useState<{ readonly text: string } | null>(null);
-  const polled = usePoll(() => viewFor(access), 750, '', notice);
+  const actions = useActions();
+  const polled = usePoll(() => viewFor(access), 750, '', actions.revision);
   const { value, error } = polled;
   const { view, cluster = null } = value ?? {};
-  // The map checks each write of a user.
+  // The map checks each write of a user, so every button is offered until its permissions are known.
+  const writable = usePoll(async () => (access.isUser ? loadWritable() : everyKey), 5_000).value ?? everyKey;
   const role = access.isUser ? 'write' : access.role;
-  const hasMap = usePoll(() => get<{ available: boolean }>('map'), 60_000, '', view?.nodeId).value?.available;
   const isStale = error !== undefined;
+  // A member that starts cannot tell yet, and may come back with another state machine.
+  const hasMap = usePoll(() => get<{ available: boolean }>('map'), 2_000, '', isStale).value?.available;
   useEffect(() => {
     if (error instanceof Rejection && [401, 429].includes(error.status)) onRejected();
   }, [error]);
-  useEffect(() => {
-    const timer = setTimeout(() => setNotice(null), 8_000);
-    return () => clearTimeout(timer);
-  }, [notice]);
   if (view === undefined) return <Waiting failure={isStale ? `Cannot show the cluster: ${messageOf(error)}.` : ''} />;
   const link = (to: string, label: string): VNode => (
     <a href={`#/${to}`} aria-current={page === to ? 'page' : undefined}>
@@ -130,7 +130,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
     ['runbook', <Runbook key="runbook" section={part} />],
   ]);
   return (
-    <ConsoleContext.Provider value={{ view, cluster, role, isStale, announce: (text) => setNotice({ text }) }}>
+    <ConsoleContext.Provider value={{ view, cluster, role, isStale, writable, actions }}>
       <header>
         <span class="brand">
           Raft <span class="muted">{view.clusterId}</span>
@@ -157,7 +157,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
       <main>
         <Headline isOverview={!pages.has(page)} hasMap={hasMap} polled={polled} />
         <div class={isStale && page !== 'runbook' ? 'page stale' : 'page'}>{pages.get(page) ?? <Overview />}</div>
-        <div role="status">{notice && <p class="notice">{notice.text}</p>}</div>
+        {actions.notices}
       </main>
     </ConsoleContext.Provider>
   );

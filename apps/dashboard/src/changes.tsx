@@ -1,90 +1,69 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { messageOf, Rejection } from './api.js';
-import { useSession, whyNot } from './context.js';
-import { Dialog, Failure } from './parts.js';
+import { useSession, whyNot, whyNotWrite } from './context.js';
+import type { Keys } from './data/permissions.js';
+import { Failure } from './parts.js';
+import { ActionButton, type Run, RunDialog, useRunning } from './running.js';
 
 export interface Change {
   readonly label: string;
   /** What it applies to, for a screen reader. */
   readonly subject: string;
+  /** The keys that it may write. */
+  readonly writes: Keys;
   /** For a change that cannot be undone: what the user has to confirm. */
   readonly warning?: string;
-  /** Returns the result in a sentence. */
-  run(): Promise<string>;
+  /** The label for not confirming, where Cancel would be ambiguous. */
+  readonly decline?: string;
+  readonly run: Run;
 }
 
 export interface Changes {
-  /** Grows with each change, so that the page reloads. */
-  readonly revision: number;
-  readonly blocked: string | null;
-  button(change: Change): VNode;
-  /** Resolves with whether it has succeeded. */
-  perform(run: Change['run']): Promise<boolean>;
-  readonly failure: string;
+  button(change: Change, onClick?: () => void): VNode;
   /** Why the buttons are disabled, the last failure, and the open confirmation. */
   readonly notes: VNode;
 }
 
-/** The changes that a page offers. All need the role `write`. */
+const titleOf = ({ label, subject }: Change): string => `${label} ${subject}`;
+
+/** The changes of the map that a page offers. They belong to the page, because a change may remove its own row. */
 export function useChanges(): Changes {
-  const context = useSession();
-  const blocked = whyNot(context, 'write');
-  const [revision, setRevision] = useState(0);
-  const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState('');
+  const session = useSession();
+  const running = useRunning();
   const [asked, setAsked] = useState<Change | null>(null);
-  const perform = async (run: Change['run']): Promise<boolean> => {
-    if (isBusy) return false;
-    setBusy(true);
-    setFailure('');
-    try {
-      context.announce(await run());
-      return true;
-    } catch (error) {
-      setFailure(`Failed: ${messageOf(error)}.${error instanceof Rejection ? '' : ' It may have taken effect.'}`);
-      return false;
-    } finally {
-      setBusy(false);
-      setAsked(null);
-      setRevision((last) => last + 1);
-    }
-  };
-  const button = (change: Change): VNode => (
-    <button
-      type="button"
+  const button: Changes['button'] = (change, onClick) => (
+    <ActionButton
       class={change.warning && 'danger'}
-      aria-label={`${change.label} ${change.subject}`}
-      disabled={blocked !== null}
-      aria-disabled={isBusy}
-      title={blocked ?? undefined}
-      onClick={() => (change.warning === undefined ? void perform(change.run) : setAsked(change))}
+      aria-label={titleOf(change)}
+      blocked={whyNotWrite(session, change.writes)}
+      waits={change.warning === undefined && (running.title !== null || session.actions.hasJustBegun)}
+      onClick={() => {
+        onClick?.();
+        if (change.warning === undefined) void running.perform(titleOf(change), change.run);
+        else setAsked(change);
+      }}
     >
-      {change.label}
-    </button>
+      {running.title === titleOf(change) ? 'Working…' : change.label}
+    </ActionButton>
   );
+  const blocked = whyNot(session, 'write');
   const notes = (
     <>
       {blocked && <small>Changes: {blocked}.</small>}
-      <Failure>{failure}</Failure>
+      <Failure>{running.failure}</Failure>
       {asked && (
-        <Dialog
-          title={`${asked.label} ${asked.subject}`}
-          onSubmit={async () => void (await perform(asked.run))}
+        <RunDialog
+          title={titleOf(asked)}
+          verb="Confirm"
+          decline={asked.decline}
+          blocked={whyNotWrite(session, asked.writes)}
+          run={asked.run}
           onClose={() => setAsked(null)}
         >
           <p>{asked.warning}</p>
-          <div class="buttons end">
-            <button type="button" onClick={() => setAsked(null)}>
-              Cancel
-            </button>
-            <button type="submit" class="primary" disabled={blocked !== null}>
-              {isBusy ? 'Working…' : 'Confirm'}
-            </button>
-          </div>
-        </Dialog>
+        </RunDialog>
       )}
     </>
   );
-  return { revision, blocked, button, perform, failure, notes };
+  return { button, notes };
 }

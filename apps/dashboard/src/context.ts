@@ -2,6 +2,8 @@ import type { ClusterView } from '@raft/admin-http';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Access } from './api.js';
+import { covers, type Keys, type WritableRange } from './data/permissions.js';
+import type { Actions } from './notices.js';
 
 /** What every page has, also for a confined user. */
 export interface Session {
@@ -11,8 +13,9 @@ export interface Session {
   readonly role: Access['role'];
   /** The node has stopped answering, and `view` is its last. */
   readonly isStale: boolean;
-  /** Shows the result of a change, and reloads the view. */
-  announce(text: string): void;
+  /** The keys that the user's permissions cover. The role may still forbid writes. */
+  readonly writable: readonly WritableRange[];
+  readonly actions: Actions;
 }
 
 export interface Console extends Session {
@@ -30,8 +33,14 @@ export function useConsole(): Console {
 }
 
 /** Why the user cannot do something now; null if nothing forbids it. */
-export function whyNot({ view, role, isStale }: Session, needs: 'write' | 'admin', needsQuorum = true): string | null {
+export function whyNot(session: Session, needs: 'write' | 'admin', needsQuorum = true): string | null {
+  const { view, role, isStale, writable } = session;
   if (isStale) return `${view.nodeId} does not answer`;
   if (role !== 'admin' && role !== needs) return `needs the role ${needs}, and you have ${role}`;
+  if (writable.length === 0) return 'you may only read';
   return needsQuorum && !view.hasQuorum ? 'needs a leader with a quorum' : null;
+}
+
+export function whyNotWrite(session: Session, keys: Keys): string | null {
+  return whyNot(session, 'write') ?? (covers(session.writable, keys) ? null : 'you may not write here');
 }

@@ -16,12 +16,14 @@ export const number = (value: number): string => value.toLocaleString('en', { ma
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${number(count)} ${count === 1 ? one : many}`;
 
-/** Local time, with the date unless it is today. */
+/** Local time, with the date unless it is today, and the year unless it is this one. */
 export function time(at: number | string): string {
   const date = new Date(at);
   const clock = date.toLocaleTimeString('en-GB');
-  if (date.toDateString() === new Date().toDateString()) return clock;
-  return `${date.toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })} ${clock}`;
+  const today = new Date();
+  if (date.toDateString() === today.toDateString()) return clock;
+  const year = date.getFullYear() === today.getFullYear() ? undefined : 'numeric';
+  return `${date.toLocaleDateString('en-GB', { day: 'numeric', month: 'short', year })} ${clock}`;
 }
 
 export const memberLink = (id: string): string => `#/members/${encodeURIComponent(id)}`;

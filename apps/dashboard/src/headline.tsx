@@ -1,3 +1,4 @@
+import type { ClusterView } from '@raft/admin-http';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { writeLatencyOf } from '../../../packages/admin-http/src/cluster/latency.js';
@@ -49,6 +50,14 @@ export function Headline({ isOverview, hasMap, polled }: HeadlineProps): VNode {
   const isSlow = cluster?.level === 'healthy' && Boolean(writeLatencyOf(cluster)?.unexplained);
   const isHealthy = cluster?.level === 'healthy' && !isSlow;
   const tone = isSlow ? 'plain' : view.level;
+  if (cluster !== null && isRemoved(cluster, polled.error)) {
+    return (
+      <Banner title={`${view.nodeId} is not a member of the cluster`} tone="critical">
+        <p>It was removed, or is not added yet. Use the console of another member.</p>
+        <OtherConsoles />
+      </Banner>
+    );
+  }
   if (isStale) {
     return (
       <Banner title={`${view.nodeId} does not answer`} tone="critical">
@@ -71,6 +80,11 @@ export function Headline({ isOverview, hasMap, polled }: HeadlineProps): VNode {
       {jobs.error !== undefined && <p>The queues and schedules could not be checked: {messageOf(jobs.error)}.</p>}
     </Banner>
   );
+}
+
+function isRemoved({ members, nodeId }: ClusterView, error: unknown): boolean {
+  if (error instanceof Rejection && error.code === 'RAFT_NODE_REMOVED') return true;
+  return members.length > 0 && !members.some(({ id }) => id === nodeId);
 }
 
 /** Never says that the jobs are well: only their owner knows how long they may take, and how often they may fail. */
@@ -129,11 +143,6 @@ function findingItem({ title, href, cases }: Finding): VNode {
 }
 
 function NoAnswer({ error, since }: { readonly error: unknown; readonly since: number }): VNode {
-  const { members, nodeId } = useConsole().view;
-  const others = members.flatMap(({ id, adminUrl, state }) => {
-    const url = consoleUrl(adminUrl);
-    return id === nodeId || url === null ? [] : [{ id, url, state }];
-  });
   return (
     <>
       <p>
@@ -141,14 +150,25 @@ function NoAnswer({ error, since }: { readonly error: unknown; readonly since: n
         Everything below is from {time(since)}, {duration(Date.now() - since)} ago. The cluster may be working without
         this node. The page keeps trying.
       </p>
-      <p class="buttons">
-        {others.map(({ id, url, state }) => (
-          <a key={id} class="button" href={url}>
-            Open the console of {id}
-            {state === 'unreachable' && ' (was unreachable)'}
-          </a>
-        ))}
-      </p>
+      <OtherConsoles />
     </>
+  );
+}
+
+function OtherConsoles(): VNode {
+  const { members, nodeId } = useConsole().view;
+  const others = members.flatMap(({ id, adminUrl, state }) => {
+    const url = consoleUrl(adminUrl);
+    return id === nodeId || url === null ? [] : [{ id, url, state }];
+  });
+  return (
+    <p class="buttons">
+      {others.map(({ id, url, state }) => (
+        <a key={id} class="button" href={url}>
+          Open the console of {id}
+          {state === 'unreachable' && ' (was unreachable)'}
+        </a>
+      ))}
+    </p>
   );
 }

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { ActionButton } from '../running.js';
 import type { Action } from './action.js';
 import { ActionDialog } from './dialog.js';
 
@@ -14,16 +15,14 @@ export function ActionBar({ actions }: { readonly actions: readonly Action[] }):
     <div class="actions">
       <div class="buttons">
         {actions.map((action) => (
-          <button
+          <ActionButton
             key={action.label}
-            type="button"
             class={action.confirmWord && 'danger'}
-            disabled={action.blocked !== null}
-            title={action.blocked ?? undefined}
+            blocked={action.blocked}
             onClick={() => setOpen(action)}
           >
             {action.label}
-          </button>
+          </ActionButton>
         ))}
       </div>
       {reasons.map((reason) => (

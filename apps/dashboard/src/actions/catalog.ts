@@ -21,7 +21,8 @@ function change(view: ClusterView, verb: string, fields: object, done: string): 
   return {
     check: () => post(`nodes/${verb}`, { ...body, dry_run: true }),
     run: async () => {
-      const { pending } = await post<{ pending?: boolean }>(`nodes/${verb}`, body);
+      const { pending, index } = await post<{ pending?: boolean; index?: number }>(`nodes/${verb}`, body);
+      if (index === view.configurationIndex) return 'Nothing was changed, because the members were like that already.';
       return pending ? 'The member was reset. Start it with an empty data directory.' : done;
     },
   };
@@ -83,14 +84,25 @@ export function clusterActions(context: Console): readonly Action[] {
       ],
       plan: ({ id = '', address, port, suffrage }) => {
         const learner = suffrage === 'learner';
+        const body = { node_id: id, address, port: Number(port), learner };
+        const existing = members.find((member) => member.id === id);
+        if (existing !== undefined) {
+          const becomesVoter = existing.suffrage === 'learner' && !learner;
+          const rest = becomesVoter ? 'It votes once it has caught up.' : `It stays a ${existing.suffrage}.`;
+          return {
+            effect: `${id} is a member already. ${rest}`,
+            voters: [...votersOf(view), ...(becomesVoter && !isAtLimit(view) ? [id] : [])],
+            ...change(view, 'add', body, `${id} was a member already. ${rest}`),
+          };
+        }
         const isFull = isAtLimit(view);
         const vote = isFull
           ? ', and waits for a vote, because the cluster is at its limit of voters'
           : ', and votes once it has caught up, unless the cluster is at its limit of voters';
         return {
           effect: `${id} receives the log as a learner${learner ? '' : vote}. Start it first.`,
-          voters: [...new Set([...votersOf(view), ...(learner || isFull ? [] : [id])])],
-          ...change(view, 'add', { node_id: id, address, port: Number(port), learner }, `${id} was added.`),
+          voters: [...votersOf(view), ...(learner || isFull ? [] : [id])],
+          ...change(view, 'add', body, `${id} was added.`),
         };
       },
     },

@@ -1,10 +1,9 @@
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { messageOf, Rejection } from '../api.js';
-import { useConsole } from '../context.js';
-import { Dialog, Failure, Table } from '../parts.js';
-import type { Action, Field, Plan, Values } from './action.js';
-import { votersOf } from './catalog.js';
+import { useState } from 'preact/hooks';
+import { messageOf } from '../api.js';
+import { Refusal, RunDialog } from '../running.js';
+import type { Action, Field, Values } from './action.js';
+import { DryRun } from './dry-run.js';
 
 interface ActionDialogProps {
   readonly action: Action;
@@ -14,41 +13,28 @@ interface ActionDialogProps {
 
 /** Shows the dry run, and acts only on the values that passed it. */
 export function ActionDialog({ action, blocked, onClose }: ActionDialogProps): VNode {
-  const { announce } = useConsole();
   const { fields = [], confirmWord } = action;
   const [values, setValues] = useState<Values>(Object.fromEntries(fields.map(({ name, initial }) => [name, initial])));
   const [checked, setChecked] = useState<Values | null>(null);
   const [typed, setTyped] = useState('');
-  const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState('');
   const plan = action.plan(values);
   const isChecked = plan.check === undefined || checked === values;
-  const submit = async (): Promise<void> => {
-    if (isBusy) return;
-    setBusy(true);
-    setFailure('');
-    try {
-      if (isChecked) {
-        announce(await plan.run());
-        onClose();
-      } else {
-        await plan.check?.();
-        setChecked(values);
-      }
-    } catch (error) {
-      const isOpen = isChecked && !(error instanceof Rejection);
-      setFailure(
-        `${isChecked ? 'Failed' : 'The dry run failed'}: ${messageOf(error)}.${isOpen ? ' It may have taken effect.' : ''}`,
-      );
-    }
-    setBusy(false);
+  const dryRun = async (): Promise<null> => {
+    await plan.check?.().catch((error: unknown) => {
+      throw new Refusal(`The dry run failed: ${messageOf(error)}.`);
+    });
+    setChecked(values);
+    return null;
   };
-  useEffect(() => {
-    if (!isChecked && fields.every(({ initial }) => initial !== '')) void submit();
-  }, []);
-  const isUnconfirmed = isChecked && confirmWord !== undefined && typed !== confirmWord;
   return (
-    <Dialog title={action.title} onSubmit={submit} onClose={onClose}>
+    <RunDialog
+      title={action.title}
+      verb={isChecked ? 'Confirm' : 'Dry run'}
+      run={isChecked ? plan.run : dryRun}
+      runsAtOnce={!isChecked && fields.every(({ initial }) => initial !== '')}
+      isUnconfirmed={isChecked && confirmWord !== undefined && typed !== confirmWord}
+      {...{ blocked, onClose }}
+    >
       {fields.map((field) => (
         <Input
           key={field.name}
@@ -63,16 +49,7 @@ export function ActionDialog({ action, blocked, onClose }: ActionDialogProps): V
           <input autocomplete="off" onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
         </label>
       )}
-      <Failure>{failure || (blocked !== null && !isBusy && `Not possible now: ${blocked}.`)}</Failure>
-      <div class="buttons end">
-        <button type="button" onClick={onClose}>
-          {isBusy && isChecked ? 'Close' : 'Cancel'}
-        </button>
-        <button type="submit" class="primary" disabled={blocked !== null || isUnconfirmed}>
-          {isBusy ? 'Working…' : isChecked ? 'Confirm' : 'Dry run'}
-        </button>
-      </div>
-    </Dialog>
+    </RunDialog>
   );
 }
 
@@ -100,42 +77,6 @@ function Input({ field, onValue }: { readonly field: Field; onValue(value: strin
           {...(isPort && { type: 'number', min: 1, max: 65_535 })}
         />
       )}
-    </div>
-  );
-}
-
-function DryRun({ plan }: { readonly plan: Plan }): VNode {
-  const { view } = useConsole();
-  const [before] = useState(votersOf(view));
-  const toleranceOf = (voters: readonly string[]) => {
-    const missing = view.members.filter(({ id, isAvailable }) => voters.includes(id) && !isAvailable).length;
-    const quorum = Math.floor(voters.length / 2) + 1;
-    return {
-      voters: voters.length,
-      available: voters.length - missing,
-      quorum,
-      spare: voters.length - missing - quorum,
-    };
-  };
-  const now = toleranceOf(before);
-  const after = toleranceOf(plan.voters ?? before);
-  const trend = ['falls', 'stays the same', 'rises'][Math.sign(after.spare - now.spare) + 1];
-  return (
-    <div class="dry-run">
-      <h3>Dry run{plan.check && ': the leader accepts it'}</h3>
-      <p>{plan.effect}</p>
-      <Table label="Fault tolerance" head={['When', 'Voters', 'Available', 'Quorum', 'May fail']}>
-        {Object.entries({ Now: now, After: after }).map(([name, { voters, available, quorum, spare }]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            <td>{voters}</td>
-            <td>{available}</td>
-            <td>{quorum}</td>
-            <td>{spare < 0 ? 'no quorum' : spare}</td>
-          </tr>
-        ))}
-      </Table>
-      <p class={after.spare < now.spare ? 'failure' : undefined}>Fault tolerance {trend}.</p>
     </div>
   );
 }

@@ -16,8 +16,8 @@ interface Recipes {
   readonly polled: Polled<Page>;
 }
 
-function useRecipes(kind: RecipeKind, revision: number): Recipes {
-  const polled = useRecipeKeys(kind, { limit }, revision);
+function useRecipes(kind: RecipeKind): Recipes {
+  const polled = useRecipeKeys(kind, { limit });
   const named = byRecipe(kind, polled.value?.entries).map(
     ([prefix, entries]) => [qualifiedName(prefix), entries] as const,
   );
@@ -55,6 +55,7 @@ function release(name: string, entry: Entry): Change {
   return {
     label: 'Release',
     subject: `${name} of ${holderOf(entry)}`,
+    writes: { key },
     warning:
       'The next waiter gets it at once. The holder is told if it is connected, but its work may still be running. Use this for a holder that hangs.',
     async run() {
@@ -77,10 +78,10 @@ function lineOf(kind: string, entries: readonly Entry[]): readonly [line: readon
 export function Locks(): VNode {
   const changes = useChanges();
   const kinds = Object.entries({
-    lock: useRecipes('lock', changes.revision),
-    'read-write-lock': useRecipes('read-write-lock', changes.revision),
-    semaphore: useRecipes('semaphore', changes.revision),
-    election: useRecipes('election', changes.revision),
+    lock: useRecipes('lock'),
+    'read-write-lock': useRecipes('read-write-lock'),
+    semaphore: useRecipes('semaphore'),
+    election: useRecipes('election'),
   });
   return (
     <Card title="Locks" note={noteOf(kinds.map(([, { polled }]) => polled))}>

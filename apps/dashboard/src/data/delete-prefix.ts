@@ -11,6 +11,7 @@ export function deletePrefix(prefix: string, count: number): Change {
   return {
     label: 'Delete all',
     subject: `keys under ${prefix}`,
+    writes: { prefix },
     warning: `All keys that begin with "${prefix}", now ${counted(count, 'key')}, are deleted for good. That includes any queues, locks and schedules under it. Keep this page open until it is done.`,
     async run() {
       let deleted = 0;

@@ -1,21 +1,25 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { messageOf, Rejection } from '../api.js';
-import { useSession } from '../context.js';
-import { Dialog, Failure } from '../parts.js';
-import { draftOf, labels, wireValueOf } from './forms.js';
+import { messageOf, post } from '../api.js';
+import { useSession, whyNot, whyNotWrite } from '../context.js';
+import { numberIn } from '../jobs/form.js';
+import { Failure } from '../parts.js';
+import { Refusal, RunDialog } from '../running.js';
+import { useTimeLeft } from './expiry.js';
+import { type Draft, draftOf, labels, wireValueOf } from './forms.js';
 import { compareAndSet, type Entry, useQuery } from './map.js';
 
 interface EditorProps {
   /** With version 0, a key to create. */
   readonly entry: Entry;
-  readonly blocked: string | null;
   onClose(): void;
 }
 
+const queryOf = (key: string): object => ({ type: 'get', key, values: 'text' });
+
 /** The editor of the key in the address. It stays at the version that it first read. */
 export function OpenedKey({ name, ...rest }: Omit<EditorProps, 'entry'> & { readonly name: string }): VNode | null {
-  const { value, error } = useQuery<Entry | null>({ type: 'get', key: name, values: 'text' });
+  const { value, error } = useQuery<Entry | null>(queryOf(name));
   const first = useRef<Entry | null | undefined>(undefined);
   first.current ??= value;
   if (first.current) return <Editor entry={first.current} {...rest} />;
@@ -23,35 +27,53 @@ export function OpenedKey({ name, ...rest }: Omit<EditorProps, 'entry'> & { read
   return value === null ? <Failure>{`There is no key ${name}.`}</Failure> : null;
 }
 
-export function Editor({ entry, blocked, onClose }: EditorProps): VNode {
-  const { announce } = useSession();
+function checkedValueOf(draft: Draft): ReturnType<typeof wireValueOf> {
+  try {
+    return wireValueOf(draft);
+  } catch {
+    throw new Refusal(draft.form === 'json' ? 'The value is not JSON. For text, clear the box.' : 'It is not base64.');
+  }
+}
+
+/** Why a key no longer has the version that was opened. `draft` is null for a deletion. */
+async function conflictOf({ key, version }: Entry, draft: Draft | null): Promise<Refusal> {
+  const read = await post<{ value: Entry | null }>('read', { query: queryOf(key) }).catch(() => undefined);
+  const current = read?.value;
+  // That may be the user's own write, whose answer was lost.
+  if (current && draft && draftOf(current).text === draft.text) {
+    return new Refusal(`${key} has this value already. Nothing was written.`);
+  }
+  if (current === null && version > 0) {
+    const next = draft === null ? '' : ' Copy your text, and create the key again.';
+    return new Refusal(`${key} has expired or was deleted. Nothing was written.${next}`);
+  }
+  const cause = version === 0 ? 'This key exists already' : 'Someone has changed this key since you opened it';
+  return new Refusal(`${cause}. Nothing was written. Copy your text, and open the key again.`);
+}
+
+export function Editor({ entry, onClose }: EditorProps): VNode {
+  const session = useSession();
   const isNew = entry.version === 0;
   const [key, setKey] = useState(entry.key);
   const [draft, setDraft] = useState(() => draftOf(entry));
+  const [ttl, setTtl] = useState('');
   const [deletes, setDeletes] = useState(false);
-  const [failure, setFailure] = useState('');
-  const write = async (): Promise<void> => {
-    let value: ReturnType<typeof wireValueOf> | null;
-    try {
-      value = deletes ? null : wireValueOf(draft);
-    } catch {
-      return setFailure(
-        draft.form === 'json' ? 'The value is not JSON. For text, clear the box.' : 'It is not base64.',
-      );
-    }
-    try {
-      if (!(await compareAndSet({ ...entry, key }, value))) {
-        const cause = isNew ? 'This key exists already' : 'Someone has changed this key since you opened it';
-        return setFailure(`${cause}. Nothing was written. Copy your text, and open the key again.`);
-      }
-      announce(`${key} was ${deletes ? 'deleted' : 'written'}.`);
-      onClose();
-    } catch (error) {
-      setFailure(`Failed: ${messageOf(error)}.${error instanceof Rejection ? '' : ' It may have taken effect.'}`);
-    }
+  const timeLeftOf = useTimeLeft([entry]);
+  // The name of a new key is not complete yet, so the map decides on it.
+  const blocked = isNew ? whyNot(session, 'write') : whyNotWrite(session, { key });
+  const write = async (): Promise<string> => {
+    const value = deletes ? null : checkedValueOf(draft);
+    const isDone = await compareAndSet({ ...entry, key }, value, numberIn(ttl, 1_000));
+    if (!isDone) throw await conflictOf({ ...entry, key }, deletes ? null : draft);
+    return `${key} was ${deletes ? 'deleted' : 'written'}.`;
   };
   return (
-    <Dialog title={isNew ? 'New key' : `Key at version ${entry.version}`} onSubmit={write} onClose={onClose}>
+    <RunDialog
+      title={isNew ? 'New key' : `Key at version ${entry.version}`}
+      verb={deletes ? 'Delete' : 'Save'}
+      run={write}
+      {...{ blocked, onClose }}
+    >
       <label>
         Key
         <input required readOnly={!isNew} value={key} onInput={({ currentTarget }) => setKey(currentTarget.value)} />
@@ -81,21 +103,16 @@ export function Editor({ entry, blocked, onClose }: EditorProps): VNode {
           <input type="checkbox" onInput={({ currentTarget }) => setDeletes(currentTarget.checked)} /> Delete this key
         </label>
       )}
+      {isNew && (
+        <label>
+          TTL in seconds; empty for none
+          <input type="number" min={0.001} step="any" onInput={({ currentTarget }) => setTtl(currentTarget.value)} />
+        </label>
+      )}
       <small>
-        {blocked === null
-          ? `Takes effect only if the key ${isNew ? 'does not exist' : 'still has this version'}.`
-          : `Editing: ${blocked}.`}
-        {entry.lease !== undefined && ` It ends with lease ${entry.lease}.`}
+        {blocked === null && `Takes effect only if the key ${isNew ? 'does not exist' : 'still has this version'}. `}
+        {entry.lease !== undefined && `Expires: ${timeLeftOf(entry)}, with the lease whose id is ${entry.lease}.`}
       </small>
-      <Failure>{failure}</Failure>
-      <div class="buttons end">
-        <button type="button" onClick={onClose}>
-          Cancel
-        </button>
-        <button type="submit" class="primary" disabled={blocked !== null}>
-          {deletes ? 'Delete' : 'Save'}
-        </button>
-      </div>
-    </Dialog>
+    </RunDialog>
   );
 }

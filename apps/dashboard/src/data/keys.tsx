@@ -2,13 +2,16 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { useChanges } from '../changes.js';
-import { counted, unknown } from '../format.js';
+import { useSession, whyNot } from '../context.js';
+import { counted } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
+import { ActionButton } from '../running.js';
 import { ifEmpty } from '../use-poll.js';
 import { deletePrefix } from './delete-prefix.js';
 import { Editor, OpenedKey } from './editor.js';
+import { useTimeLeft } from './expiry.js';
 import { dataLink, foldersOf, listing, type Row } from './folders.js';
-import { preview, useQuery, useReads } from './map.js';
+import { type Entry, preview, useQuery, useReads } from './map.js';
 import { withoutRecipeKeys } from './recipes.js';
 import { Sizes } from './sizes.js';
 import { useWatch } from './use-watch.js';
@@ -21,7 +24,7 @@ export interface Place {
 
 export function Keys({ prefix, opened }: Place): VNode {
   const deletions = useChanges();
-  const { blocked } = deletions;
+  const session = useSession();
   /** `starts`: where each page after the first begins, up to this one. */
   const [paging, setPaging] = useState({ prefix, starts: [] as readonly string[] });
   const starts = paging.prefix === prefix ? paging.starts : [];
@@ -29,15 +32,14 @@ export function Keys({ prefix, opened }: Place): VNode {
   const [typed, setTyped] = useState<string>();
   useEffect(() => setTyped((last) => (last === prefix ? undefined : last)), [prefix]);
   const [isCreating, setCreating] = useState(false);
-  const [edits, setEdits] = useState(0);
   const { changes, isLive } = useWatch(prefix, (batch) => withoutRecipeKeys(prefix, batch));
-  const revision = (changes[0]?.version ?? 0) + edits + deletions.revision;
+  const revision = changes[0]?.version ?? 0;
   const polled = useReads((read) => listing(prefix, starts.at(-1), read), JSON.stringify([prefix, starts]), revision);
   const { value: page, error } = polled;
+  const timeLeftOf = useTimeLeft((page?.rows ?? []).flatMap((row) => ('entry' in row ? row.entry : [])));
   const { value: count } = useQuery<number>({ type: 'count', prefix }, revision);
   const close = (): void => {
     setCreating(false);
-    setEdits(edits + 1);
     // A dialog reports its end a moment later, by when the user may be on another page.
     if (location.hash.startsWith('#/data/')) location.replace(dataLink(prefix));
   };
@@ -58,9 +60,9 @@ export function Keys({ prefix, opened }: Place): VNode {
               onBlur={() => setTyped(undefined)}
             />
           </label>
-          <button type="button" disabled={blocked !== null} onClick={() => setCreating(true)}>
+          <ActionButton blocked={whyNot(session, 'write')} onClick={() => setCreating(true)}>
             New key
-          </button>
+          </ActionButton>
           {prefix !== '' && Boolean(count) && deletions.button(deletePrefix(prefix, count!))}
         </div>
         {prefix !== '' && <Folders prefix={prefix} />}
@@ -68,17 +70,17 @@ export function Keys({ prefix, opened }: Place): VNode {
         <Failure>{error !== undefined && `The keys could not be read: ${messageOf(error)}.`}</Failure>
         <Table
           label="Table of keys"
-          head={['Key', 'Value', 'Version', 'Lease']}
+          head={['Key', 'Value', 'Version', 'Expires']}
           empty={ifEmpty('No key has this prefix.', polled)}
         >
-          {(page?.rows ?? []).map((row) => rowOf(row, prefix))}
+          {(page?.rows ?? []).map((row) => rowOf(row, prefix, timeLeftOf))}
         </Table>
         <Pager afters={starts} next={page?.next} onChange={(changed) => setPaging({ prefix, starts: changed })} />
-        {isCreating && <Editor entry={{ key: prefix, value: '', version: 0 }} blocked={blocked} onClose={close} />}
-        {opened !== '' && <OpenedKey key={opened} name={opened} blocked={blocked} onClose={close} />}
+        {isCreating && <Editor entry={{ key: prefix, value: '', version: 0 }} onClose={close} />}
+        {opened !== '' && <OpenedKey key={opened} name={opened} onClose={close} />}
       </Card>
       <div class="stack">
-        <Sizes prefix={prefix} revision={edits + deletions.revision} />
+        <Sizes prefix={prefix} revision={session.actions.revision} />
         <Card title="Latest changes" note={isLive ? 'live, under the prefix' : 'interrupted'}>
           <Table
             label="Table of changes"
@@ -114,7 +116,7 @@ function Folders({ prefix }: Pick<Place, 'prefix'>): VNode {
   );
 }
 
-function rowOf(row: Row, prefix: string): VNode {
+function rowOf(row: Row, prefix: string, timeLeftOf: (entry: Entry) => string): VNode {
   const inFolder = (name: string): string => name.slice(prefix.lastIndexOf('/') + 1) || name;
   if ('folder' in row) {
     return (
@@ -130,7 +132,7 @@ function rowOf(row: Row, prefix: string): VNode {
       </tr>
     );
   }
-  const { key, version, lease } = row.entry;
+  const { key, version } = row.entry;
   return (
     <tr key={key}>
       <th scope="row">
@@ -142,7 +144,7 @@ function rowOf(row: Row, prefix: string): VNode {
         <code class="clip">{preview(row.entry)}</code>
       </td>
       <td>{version}</td>
-      <td>{lease ?? unknown}</td>
+      <td>{timeLeftOf(row.entry)}</td>
     </tr>
   );
 }

@@ -18,12 +18,13 @@ export interface Page {
 
 type Read = <T>(query: object) => Promise<T>;
 
-/** Repeats the queries of `load`. Without a quorum only the node's own state can be read. */
+/** Repeats the queries of `load`, and at once after an action or for another `revision`. Without a quorum only the node's own state can be read. */
 export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, revision = 0): Polled<T> {
-  const { hasQuorum } = useSession().view;
+  const { view, actions } = useSession();
+  const { hasQuorum } = view;
   const consistency = hasQuorum ? 'linearizable' : 'local';
   const read: Read = async (query) => (await post<{ value: never }>('read?timeout=3s', { query, consistency })).value;
-  return usePoll(() => load(read), 3_000, subject, `${revision} ${hasQuorum}`);
+  return usePoll(() => load(read), 3_000, subject, `${revision} ${actions.revision} ${hasQuorum}`);
 }
 
 /** Repeats a query. `more` gives fields that differ in each request. */
@@ -35,14 +36,15 @@ export function useQuery<T>(query: object, revision = 0, more?: () => object): P
 export async function compareAndSet(
   { key, version, lease }: Omit<Entry, 'value'>,
   value: { readonly json: string; readonly encoding?: 'base64' } | null,
+  ttlMs?: number,
 ): Promise<boolean> {
   const { json = null, encoding } = value ?? {};
   // The text is not parsed here, which would round large numbers before the node could reject them.
   const withValue = (fields: object): string => `${JSON.stringify(fields).slice(0, -1)},"value":${json}}`;
   let command = withValue({ type: 'cas', key, expect: { version } });
   if (json === null) command = JSON.stringify({ type: 'delete', key, expect: { version } });
-  else if (lease !== undefined || encoding !== undefined) {
-    const set = withValue({ type: 'set', key, lease, encoding });
+  else if ((lease ?? encoding ?? ttlMs) !== undefined) {
+    const set = withValue({ type: 'set', key, lease, ttlMs, encoding });
     command = `{"type":"txn","if":[${JSON.stringify({ key, version })}],"then":[${set}]}`;
   }
   return (await post<{ value: { ok: boolean } }>('apply', `{"command":${command}}`)).value.ok;

@@ -6,10 +6,9 @@ import { type Entry, type Page, useQuery } from './map.js';
 export function useRecipeKeys(
   kind: RecipeKind,
   { start = '', ...page }: { readonly limit: number; readonly start?: string; readonly after?: string | undefined },
-  revision: number,
 ): Polled<Page> {
   const name = recipePrefix(kind, start).slice(kindPrefix(kind).length, -1);
-  return useQuery<Page>({ type: 'queue', read: 'recipes', kind, name, dated: true, ...page }, revision);
+  return useQuery<Page>({ type: 'queue', read: 'recipes', kind, name, dated: true, ...page });
 }
 
 /** Drops the recipes' own keys, which change all the time, unless `prefix` lies among them. */

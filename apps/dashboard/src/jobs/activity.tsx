@@ -7,8 +7,8 @@ import { type QueueRef, useQueues } from './requests.js';
 const height = 48;
 
 /** Absent until a job has ended, and on a member whose release cannot count them. */
-export function Activity({ queue, revision }: { readonly queue: QueueRef; readonly revision: number }): VNode | null {
-  const { value } = useQueues<QueueActivity>({ read: 'activity', ...queue }, revision);
+export function Activity({ queue }: { readonly queue: QueueRef }): VNode | null {
+  const { value } = useQueues<QueueActivity>({ read: 'activity', ...queue });
   if (value === undefined || ![...value.completed, ...value.dead].some(Boolean)) return null;
   return (
     <Card title="Last hour" note="per minute, of the jobs that are still kept">

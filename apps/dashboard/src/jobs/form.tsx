@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Change, Changes } from '../changes.js';
-import { Dialog, Failure } from '../parts.js';
+import { useSession, whyNotWrite } from '../context.js';
+import { ActionButton, type ActionButtonProps, Refusal, RunDialog } from '../running.js';
+import { keysOf, type QueueRef } from './requests.js';
 
 interface Field {
   readonly label: string;
@@ -17,9 +18,9 @@ interface FormProps<Name extends string> {
   readonly verb: string;
   readonly note?: string | undefined;
   readonly fields: Readonly<Record<Name, Field>>;
-  readonly changes: Changes;
-  /** Throws if the values are not valid. */
-  plan(values: Readonly<Record<Name, string>>): Change['run'];
+  readonly queue: QueueRef;
+  /** Returns the result in a sentence. */
+  run(values: Readonly<Record<Name, string>>): Promise<string>;
   onClose(): void;
 }
 
@@ -31,33 +32,33 @@ export function checkJson(text: string): void {
   try {
     JSON.parse(text);
   } catch {
-    throw new Error('The value must be JSON. Put text in double quotes.');
+    throw new Refusal('The value must be JSON. Put text in double quotes.');
   }
 }
 
-/** Asks for the values of one change. */
+/** Opens a form that changes a queue. */
+export function FormButton({
+  queue,
+  ...rest
+}: { readonly queue: QueueRef } & Omit<ActionButtonProps, 'blocked'>): VNode {
+  return <ActionButton blocked={whyNotWrite(useSession(), keysOf(queue))} {...rest} />;
+}
+
+/** Asks for the values of one change of a queue. */
 export function FormDialog<Name extends string>({
   title,
   verb,
   note,
   fields,
-  changes,
-  plan,
+  queue,
+  run,
   onClose,
 }: FormProps<Name>): VNode {
   const all = Object.entries(fields) as [Name, Field][];
   const [values, setValues] = useState(
     Object.fromEntries(all.map(([name, { initial = '' }]) => [name, String(initial)])) as Record<Name, string>,
   );
-  const [problem, setProblem] = useState('');
-  const submit = async (): Promise<void> => {
-    setProblem('');
-    try {
-      if (await changes.perform(plan(values))) onClose();
-    } catch (error) {
-      setProblem((error as Error).message);
-    }
-  };
+  const blocked = whyNotWrite(useSession(), keysOf(queue));
   const control = ([name, { label, initial: _, ...attributes }]: [Name, Field]): VNode => {
     const onInput = ({ currentTarget: { value } }: { currentTarget: { value: string } }): void =>
       setValues((last) => ({ ...last, [name]: value }));
@@ -78,18 +79,9 @@ export function FormDialog<Name extends string>({
     );
   };
   return (
-    <Dialog title={title} onSubmit={submit} onClose={onClose}>
+    <RunDialog {...{ title, verb, blocked, onClose }} run={() => run(values)}>
       {all.map(control)}
       {note && <small>{note}</small>}
-      <Failure>{problem || changes.failure}</Failure>
-      <div class="buttons end">
-        <button type="button" onClick={onClose}>
-          Cancel
-        </button>
-        <button type="submit" class="primary" disabled={changes.blocked !== null}>
-          {verb}
-        </button>
-      </div>
-    </Dialog>
+    </RunDialog>
   );
 }

@@ -1,6 +1,6 @@
 import { isJobId } from '@raft/kv/internal';
 import type { Change } from '../changes.js';
-import { act, type Job, type QueueRef } from './requests.js';
+import { act, type Job, keysOf, type QueueRef } from './requests.js';
 
 const outcomes = { retry: 'is waiting for a worker', cancel: 'was cancelled', remove: 'was removed' };
 
@@ -9,6 +9,8 @@ function changeOfJob(queue: QueueRef, job: Job, action: keyof typeof outcomes, l
   return {
     label,
     subject: `job ${id}`,
+    writes: keysOf(queue),
+    ...(action === 'cancel' && { decline: 'Keep the job' }),
     ...(action !== 'retry' && {
       warning: `The job is deleted for good.${action === 'cancel' ? ' If it is running, the signal of its handler aborts.' : ''}`,
     }),

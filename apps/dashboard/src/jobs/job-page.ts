@@ -10,20 +10,11 @@ interface JobPage {
 const pageSize = 25;
 
 /** One page of the jobs in a state. Dead and completed ones are listed newest first. */
-export function useJobPage(
-  queue: QueueRef,
-  state: State,
-  after: string | undefined,
-  revision: number,
-): Polled<JobPage> {
+export function useJobPage(queue: QueueRef, state: State, after: string | undefined): Polled<JobPage> {
   const query = { type: 'queue', read: 'jobs', ...queue, state, limit: pageSize, after };
-  return useReads(
-    async (read) => {
-      if (state !== 'dead' && state !== 'completed') return read<JobPage>(query);
-      const page = await read<JobPage>({ ...query, read: 'newest' });
-      return state === 'dead' ? page : { ...page, jobs: page.jobs.map(completedOf) };
-    },
-    JSON.stringify(query),
-    revision,
-  );
+  return useReads(async (read) => {
+    if (state !== 'dead' && state !== 'completed') return read<JobPage>(query);
+    const page = await read<JobPage>({ ...query, read: 'newest' });
+    return state === 'dead' ? page : { ...page, jobs: page.jobs.map(completedOf) };
+  }, JSON.stringify(query));
 }

@@ -5,7 +5,8 @@ import type { Changes } from '../changes.js';
 import { useReads } from '../data/map.js';
 import { duration, time, unknown } from '../format.js';
 import { Dialog, Failure, Figures } from '../parts.js';
-import { checkJson, FormDialog, numberIn } from './form.js';
+import { Refusal } from '../running.js';
+import { checkJson, FormButton, FormDialog, numberIn } from './form.js';
 import { actionsOf } from './job-actions.js';
 import { completedOf, type Job, nameOf, type QueueRef, sendWithValue } from './requests.js';
 
@@ -40,15 +41,13 @@ export function JobDialog({ queue, id, changes, onCopy, onClose }: JobDialogProp
       {job && <JobDetails job={job} />}
       <div class="buttons end">
         {job && (
-          // biome-ignore lint/a11y: the clicks come from the buttons. The page shows their confirmation and result.
-          <div class="buttons grow" onClick={onClose}>
-            {actionsOf(queue, job).map(changes.button)}
-          </div>
+          // The page shows the confirmation and the result.
+          <div class="buttons grow">{actionsOf(queue, job).map((change) => changes.button(change, onClose))}</div>
         )}
         {job?.value !== undefined && job.encoding === undefined && (
-          <button type="button" disabled={changes.blocked !== null} onClick={() => onCopy(job)}>
+          <FormButton queue={queue} onClick={() => onCopy(job)}>
             Copy to a new job
-          </button>
+          </FormButton>
         )}
         <button type="submit" class="primary">
           Close
@@ -114,17 +113,16 @@ function JobDetails({ job }: { readonly job: Job }): VNode {
 interface NewJobProps {
   readonly queue: QueueRef;
   readonly like: Job | null;
-  readonly changes: Changes;
   onClose(): void;
 }
 
-export function NewJobDialog({ queue, like, changes, onClose }: NewJobProps): VNode {
+export function NewJobDialog({ queue, like, onClose }: NewJobProps): VNode {
   return (
     <FormDialog
       title={`New job in ${nameOf(queue)}`}
       verb="Add"
       note={like?.group && `It joins the group ${like.group}.`}
-      {...{ changes, onClose }}
+      {...{ queue, onClose }}
       fields={{
         value: { label: 'Value, as JSON', type: 'json', initial: textOf(like) },
         id: { label: 'Custom id; nothing is added if it is in use' },
@@ -140,8 +138,9 @@ export function NewJobDialog({ queue, like, changes, onClose }: NewJobProps): VN
         priority: { label: 'Priority; higher goes first', type: 'number', initial: like?.priority },
         attempts: { label: 'Attempts', type: 'number', min: 1, initial: like?.attempts },
       }}
-      plan={({ value, id, delay, runAt, timeout, priority, attempts }) => {
+      run={async ({ value, id, delay, runAt, timeout, priority, attempts }) => {
         checkJson(value);
+        if (Number(delay) > 0 && runAt !== '') throw new Refusal('Give either a delay or a time to run at.');
         const step = {
           type: 'push',
           ...queue,
@@ -153,10 +152,9 @@ export function NewJobDialog({ queue, like, changes, onClose }: NewJobProps): VN
           attempts: numberIn(attempts),
           group: like?.group,
         };
-        return async () => {
-          const pushed = await sendWithValue<{ id: string }>(step, value);
-          return id === '' ? `Job ${pushed.id} was added.` : `The queue has job ${id}.`;
-        };
+        const pushed = await sendWithValue<{ id: string; duplicate: boolean }>(step, value);
+        if (pushed.duplicate) throw new Refusal(`Nothing was added, because the queue has a job with the id ${id}.`);
+        return `Job ${pushed.id} was added.`;
       }}
     />
   );

@@ -5,9 +5,9 @@ import { useChanges } from '../changes.js';
 import { counted } from '../format.js';
 import { Card, Pager } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
-import { FormDialog } from './form.js';
+import { FormButton, FormDialog } from './form.js';
 import { type QueueRef, useQueues } from './requests.js';
-import { before, pageSize, saving } from './stored-schedules.js';
+import { before, pageSize, save } from './stored-schedules.js';
 import { StoredTable } from './stored-table.js';
 
 const fields = {
@@ -27,10 +27,12 @@ export function QueueSchedules({
   const changes = useChanges();
   const [{ start, afters }, setPlace] = useState({ start: '', afters: [] as readonly string[] });
   const [isAdding, setAdding] = useState(false);
-  const polled = useQueues<SchedulePage<unknown>>(
-    { read: 'schedules', ...queue, limit: pageSize, after: afters.at(-1) ?? before(start) },
-    changes.revision,
-  );
+  const polled = useQueues<SchedulePage<unknown>>({
+    read: 'schedules',
+    ...queue,
+    limit: pageSize,
+    after: afters.at(-1) ?? before(start),
+  });
   return (
     <Card title="Schedules of this queue" note={count === undefined ? '' : counted(count, 'schedule')}>
       <div class="buttons">
@@ -38,9 +40,9 @@ export function QueueSchedules({
           Begin at id
           <input type="search" onInput={({ currentTarget }) => setPlace({ start: currentTarget.value, afters: [] })} />
         </label>
-        <button type="button" disabled={changes.blocked !== null} onClick={() => setAdding(true)}>
+        <FormButton queue={queue} onClick={() => setAdding(true)}>
           Add a schedule
-        </button>
+        </FormButton>
       </div>
       {changes.notes}
       <StoredTable
@@ -55,8 +57,8 @@ export function QueueSchedules({
           title="New schedule"
           verb="Save"
           note="It replaces a schedule with the same id, and keeps the options of its jobs."
-          {...{ fields, changes }}
-          plan={(values) => saving(queue, values, false)}
+          {...{ fields, queue }}
+          run={(values) => save(queue, values, false)}
           onClose={() => setAdding(false)}
         />
       )}

@@ -8,19 +8,30 @@ import { Card, Failure, Figures, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
 import { Activity } from './activity.js';
 import { Events } from './events.js';
+import { FormButton } from './form.js';
 import { JobDialog, NewJobDialog } from './job.js';
 import { actionsOf } from './job-actions.js';
 import { cells, columnsOf } from './job-columns.js';
 import { useJobPage } from './job-page.js';
 import { QueueSchedules } from './queue-schedules.js';
 import { oldestOf, pauseOrResume, QueueState } from './queues.js';
-import { actOnAll, type Job, nameOf, type QueueRef, queueLink, type State, states, useQueues } from './requests.js';
+import {
+  actOnAll,
+  type Job,
+  keysOf,
+  nameOf,
+  type QueueRef,
+  queueLink,
+  type State,
+  states,
+  useQueues,
+} from './requests.js';
 import { Retention } from './retention.js';
 import { Workers } from './workers.js';
 
 export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; readonly state: string }): VNode {
   const changes = useChanges();
-  const { value: status, error } = useQueues<QueueStatus>({ read: 'status', ...queue }, changes.revision);
+  const { value: status, error } = useQueues<QueueStatus>({ read: 'status', ...queue });
   /** `job` is the value that a new job starts with. */
   const [dialog, setDialog] = useState<{ readonly id: string } | { readonly job: Job | null } | null>(null);
   const state = states.find((one) => one === given) ?? 'waiting';
@@ -35,9 +46,9 @@ export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; r
         {status && <Summary status={status} />}
         <div class="buttons">
           {status && changes.button(pauseOrResume(queue, status))}
-          <button type="button" disabled={changes.blocked !== null} onClick={() => setDialog({ job: null })}>
+          <FormButton queue={queue} onClick={() => setDialog({ job: null })}>
             Add a job
-          </button>
+          </FormButton>
           <form class="buttons grow end" onSubmit={find}>
             <input name="id" required aria-label="Job id" placeholder="Job id" />
             <button type="submit">Find</button>
@@ -60,13 +71,13 @@ export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; r
           onOpen={(id) => setDialog({ id })}
         />
       </section>
-      <Activity queue={queue} revision={changes.revision} />
+      <Activity queue={queue} />
       <div class="split">
         <Workers queue={queue} />
         <Events queue={queue} />
       </div>
       <QueueSchedules queue={queue} count={status?.schedules} />
-      {status && <Retention queue={queue} retention={status.retention} changes={changes} />}
+      {status && <Retention queue={queue} retention={status.retention} />}
       {dialog && 'id' in dialog && (
         <JobDialog
           queue={queue}
@@ -76,9 +87,7 @@ export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; r
           onClose={() => setDialog(null)}
         />
       )}
-      {dialog && 'job' in dialog && (
-        <NewJobDialog queue={queue} like={dialog.job} changes={changes} onClose={() => setDialog(null)} />
-      )}
+      {dialog && 'job' in dialog && <NewJobDialog queue={queue} like={dialog.job} onClose={() => setDialog(null)} />}
     </>
   );
 }
@@ -109,11 +118,12 @@ interface JobsProps {
 
 function Jobs({ queue, state, count, changes, onOpen }: JobsProps): VNode {
   const [afters, setAfters] = useState<readonly string[]>([]);
-  const { value: page, error } = useJobPage(queue, state, afters.at(-1), changes.revision);
+  const { value: page, error } = useJobPage(queue, state, afters.at(-1));
   const columns = columnsOf[state];
   const retryAll: Change = {
     label: 'Retry all',
     subject: 'dead jobs',
+    writes: keysOf(queue),
     warning: `All dead jobs of ${nameOf(queue)}, now ${number(count)}, run again with all their attempts.`,
     async run() {
       const retried = await actOnAll(queue, { action: 'retryAll' });
@@ -124,6 +134,7 @@ function Jobs({ queue, state, count, changes, onOpen }: JobsProps): VNode {
   const removeAll: Change = {
     label: 'Remove all',
     subject: `${state} jobs`,
+    writes: keysOf(queue),
     warning: `All ${state} jobs of ${nameOf(queue)}, now ${number(count)}, are deleted for good.`,
     run: async () => `Removed ${counted(await actOnAll(queue, { action: 'removeAll', state }), 'job')}.`,
   };
@@ -146,7 +157,7 @@ function Jobs({ queue, state, count, changes, onOpen }: JobsProps): VNode {
             {columns.map((name) => (
               <td key={name}>{cells[name](job)}</td>
             ))}
-            <td class="row-actions">{actionsOf(queue, job).map(changes.button)}</td>
+            <td class="row-actions">{actionsOf(queue, job).map((change) => changes.button(change))}</td>
           </tr>
         ))}
       </Table>

@@ -6,13 +6,14 @@ import { type Change, useChanges } from '../changes.js';
 import { counted, duration, number, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
-import { act, nameOf, type QueueRef, queueLink, states, useQueues } from './requests.js';
+import { act, keysOf, nameOf, type QueueRef, queueLink, states, useQueues } from './requests.js';
 
 export function pauseOrResume(queue: QueueRef, { paused }: QueueStatus): Change {
   const name = nameOf(queue);
   return {
     label: paused ? 'Resume' : 'Pause',
     subject: `queue ${name}`,
+    writes: keysOf(queue),
     async run() {
       await act(queue, { action: 'configure', paused: !paused });
       return paused ? `${name} was resumed.` : `${name} is paused. Its active jobs go on.`;
@@ -34,10 +35,11 @@ export function Queues(): VNode {
   const changes = useChanges();
   const [afters, setAfters] = useState<readonly string[]>([]);
   const [filter, setFilter] = useState('');
-  const { value: page, error } = useQueues<{ queues: (QueueStatus & { namespace: string })[]; next: string | null }>(
-    { read: 'queues', nested: true, after: afters.at(-1) },
-    changes.revision,
-  );
+  const { value: page, error } = useQueues<{ queues: (QueueStatus & { namespace: string })[]; next: string | null }>({
+    read: 'queues',
+    nested: true,
+    after: afters.at(-1),
+  });
   const shown = (page?.queues ?? [])
     .map((status) => ({ status, queue: { queue: status.name, namespace: status.namespace } }))
     .filter(({ queue }) => nameOf(queue).toLowerCase().includes(filter.toLowerCase()));

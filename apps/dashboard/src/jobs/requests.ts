@@ -2,6 +2,7 @@ import type { JobInfo, JobState } from '@raft/coordination';
 import { qualifiedName, recipePrefix } from '@raft/kv/internal';
 import { post } from '../api.js';
 import { useQuery } from '../data/map.js';
+import type { Keys } from '../data/permissions.js';
 import type { Polled } from '../use-poll.js';
 
 export type State = JobState | 'completed';
@@ -27,6 +28,7 @@ export interface QueueRef {
 export const states: readonly State[] = ['waiting', 'delayed', 'active', 'dead', 'completed'];
 
 export const prefixOf = ({ queue, namespace }: QueueRef): string => namespace + recipePrefix('queue', queue);
+export const keysOf = (queue: QueueRef): Keys => ({ prefix: prefixOf(queue) });
 export const nameOf = (queue: QueueRef): string => qualifiedName(prefixOf(queue));
 
 export const queueLink = ({ queue, namespace }: QueueRef, state = ''): string =>
@@ -46,9 +48,9 @@ export function completedOf({ id: sequence, pushedAt, value: record }: Job): Job
 }
 
 /** Repeats a query about queues. Ages are counted up to the time of each request. */
-export function useQueues<T>(query: { readonly read: string } & Record<string, unknown>, revision: number): Polled<T> {
+export function useQueues<T>(query: { readonly read: string } & Record<string, unknown>): Polled<T> {
   const hasAges = ['queues', 'status', 'activity'].includes(query.read);
-  return useQuery<T>({ type: 'queue', ...query }, revision, () => (hasAges ? { now: Date.now() } : {}));
+  return useQuery<T>({ type: 'queue', ...query }, 0, () => (hasAges ? { now: Date.now() } : {}));
 }
 
 interface Outcome {

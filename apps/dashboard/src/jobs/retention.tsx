@@ -1,10 +1,9 @@
 import type { QueueRetention } from '@raft/coordination';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Changes } from '../changes.js';
 import { duration, number } from '../format.js';
 import { Card, Table } from '../parts.js';
-import { FormDialog, numberIn } from './form.js';
+import { FormButton, FormDialog, numberIn } from './form.js';
 import { act, type QueueRef } from './requests.js';
 
 const defaults = { completed: 'the last 10,000, for the time that their workers set', dead: 'all' };
@@ -17,10 +16,9 @@ function ruleText({ maxAgeMs, maxCount }: NonNullable<QueueRetention['dead']>): 
 interface RetentionProps {
   readonly queue: QueueRef;
   readonly retention: QueueRetention;
-  readonly changes: Changes;
 }
 
-export function Retention({ queue, retention, changes }: RetentionProps): VNode {
+export function Retention({ queue, retention }: RetentionProps): VNode {
   const [edited, setEdited] = useState<keyof QueueRetention | null>(null);
   const { maxAgeMs, maxCount } = (edited && retention[edited]) ?? {};
   return (
@@ -31,14 +29,13 @@ export function Retention({ queue, retention, changes }: RetentionProps): VNode 
             <th scope="row">{state}</th>
             <td class="wrap">{retention[state] === null ? defaults[state] : ruleText(retention[state])}</td>
             <td class="row-actions">
-              <button
-                type="button"
+              <FormButton
+                queue={queue}
                 aria-label={`Change retention of ${state} jobs`}
-                disabled={changes.blocked !== null}
                 onClick={() => setEdited(state)}
               >
                 Change
-              </button>
+              </FormButton>
             </td>
           </tr>
         ))}
@@ -47,7 +44,7 @@ export function Retention({ queue, retention, changes }: RetentionProps): VNode 
         <FormDialog
           title={`Retention of ${edited} jobs`}
           verb="Save"
-          changes={changes}
+          queue={queue}
           note="Jobs beyond these limits are deleted for good, also those that have finished already. Leave both empty for the default."
           fields={{
             count: { label: 'Maximum number', type: 'number', min: 0, initial: maxCount },
@@ -59,13 +56,12 @@ export function Retention({ queue, retention, changes }: RetentionProps): VNode 
               initial: maxAgeMs && maxAgeMs / 1_000,
             },
           }}
-          plan={({ count, age }) =>
-            async () => {
-              const rule =
-                count === '' && age === '' ? null : { maxCount: numberIn(count), maxAgeMs: numberIn(age, 1_000) };
-              await act(queue, { action: 'retain', [edited]: rule });
-              return 'The retention was changed.';
-            }}
+          run={async ({ count, age }) => {
+            const rule =
+              count === '' && age === '' ? null : { maxCount: numberIn(count), maxAgeMs: numberIn(age, 1_000) };
+            await act(queue, { action: 'retain', [edited]: rule });
+            return 'The retention was changed.';
+          }}
           onClose={() => setEdited(null)}
         />
       )}

@@ -42,7 +42,7 @@ export function Schedules({ name }: { readonly name: string }): VNode {
 
 function StoredSchedules({ start, changes }: ListProps): VNode {
   const [afters, setAfters] = useState<readonly string[]>([]);
-  const polled = useReads((read) => storedSchedules(read, start, afters.at(-1)), afters.at(-1) ?? '', changes.revision);
+  const polled = useReads((read) => storedSchedules(read, start, afters.at(-1)), afters.at(-1) ?? '');
   const { value: page, error } = polled;
   return (
     <>
@@ -62,11 +62,7 @@ function StoredSchedules({ start, changes }: ListProps): VNode {
 
 function CronSchedules({ start, changes }: ListProps): VNode {
   const [afters, setAfters] = useState<readonly string[]>([]);
-  const { value: page, error } = useRecipeKeys(
-    'cron',
-    { start, after: afters.at(-1), limit: keysPerPage },
-    changes.revision,
-  );
+  const { value: page, error } = useRecipeKeys('cron', { start, after: afters.at(-1), limit: keysPerPage });
   const found = schedulesOf(page?.entries ?? []);
   // The page may end among the keys of a schedule, which then begins the next.
   const next = page?.next && (found.length > 1 ? found.pop()!.prefix : page.next);
@@ -127,7 +123,7 @@ function Row({ schedule, changes }: { readonly schedule: Schedule; readonly chan
       <td>{countOf(parts.runs)}</td>
       <td>{countOf(parts.failures)}</td>
       <td>{countOf(missedTicks)}</td>
-      <td class="row-actions">{changesOf(schedule).map(changes.button)}</td>
+      <td class="row-actions">{changesOf(schedule).map((change) => changes.button(change))}</td>
     </tr>
   );
 }
@@ -162,7 +158,7 @@ function LastRun({ parts }: Pick<Schedule, 'parts'>): VNode {
 
 function changesOf(schedule: Schedule): Change[] {
   const { name, prefix } = schedule;
-  const subject = `schedule ${name}`;
+  const about = { subject: `schedule ${name}`, writes: { prefix } };
   const control = `${prefix}control`;
   const request = `${prefix}request`;
   const change = async (condition: object, step: object, done: string, otherwise: string): Promise<string> =>
@@ -172,19 +168,19 @@ function changesOf(schedule: Schedule): Change[] {
       { key: control, op, value: { paused: true } },
       { type: 'set', key: control, value },
       done,
-      'Somebody else was quicker.',
+      `${name} has moved on meanwhile. Nothing was changed.`,
     );
   return [
     isPaused(schedule)
       ? {
           label: 'Resume',
-          subject,
+          ...about,
           run: () => setControl('=', { paused: false, at: Date.now() }, `${name} was resumed.`),
         }
-      : { label: 'Pause', subject, run: () => setControl('!=', { paused: true }, `${name} is paused.`) },
+      : { label: 'Pause', ...about, run: () => setControl('!=', { paused: true }, `${name} is paused.`) },
     {
       label: 'Run now',
-      subject,
+      ...about,
       run: () =>
         change(
           { key: request, exists: false },
@@ -195,7 +191,7 @@ function changesOf(schedule: Schedule): Change[] {
     },
     {
       label: 'Remove',
-      subject,
+      ...about,
       warning:
         'Its pause, its counts and its missed ticks are deleted. An instance that still runs it starts it again.',
       run: () =>

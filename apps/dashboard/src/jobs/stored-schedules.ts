@@ -2,9 +2,10 @@ import type { SchedulePage } from '@raft/coordination';
 import { scheduleRuleOf } from '@raft/coordination/internal';
 import { post } from '../api.js';
 import type { Change } from '../changes.js';
+import { Refusal } from '../running.js';
 import { allQueues, type Read } from './all-queues.js';
 import { checkJson } from './form.js';
-import { act, nameOf, prefixOf, type QueueRef, sendWithValue, transact } from './requests.js';
+import { act, keysOf, nameOf, prefixOf, type QueueRef, sendWithValue, transact } from './requests.js';
 
 /** Any further field is an option of the schedule's jobs. */
 export interface StoredSchedule {
@@ -73,19 +74,29 @@ interface Entered {
 }
 
 /** Stores a schedule. The map replaces all of it, so what was not entered is taken from the stored one. */
-export function saving(queue: QueueRef, { id, expression, zone, value }: Entered, isEdit: boolean): Change['run'] {
+export async function save(
+  queue: QueueRef,
+  { id, expression, zone, value }: Entered,
+  isEdit: boolean,
+): Promise<string> {
   if (value !== undefined) checkJson(value);
-  const rule = scheduleRuleOf(id, expression, zone, Date.now());
-  return async () => {
-    const query = { type: 'queue', read: 'schedule', ...queue, id };
-    const { value: stored } = await post<{ value: StoredSchedule | null }>('read', { query });
-    if (stored === null && isEdit) return `Schedule ${id} no longer exists. Nothing was changed.`;
-    const job = Object.fromEntries(Object.entries(stored ?? {}).filter(([name]) => !ownFields.includes(name)));
-    const step = { type: 'queue', ...queue, action: 'schedule', id, rule, job };
-    if (value === undefined) await transact({ then: [{ ...step, value: stored?.value, encoding: stored?.encoding }] });
-    else await sendWithValue(step, value);
-    return `Schedule ${id} was stored.`;
-  };
+  const rule = ruleOf(id, expression, zone);
+  const query = { type: 'queue', read: 'schedule', ...queue, id };
+  const { value: stored } = await post<{ value: StoredSchedule | null }>('read', { query });
+  if (stored === null && isEdit) return `Schedule ${id} no longer exists. Nothing was changed.`;
+  const job = Object.fromEntries(Object.entries(stored ?? {}).filter(([name]) => !ownFields.includes(name)));
+  const step = { type: 'queue', ...queue, action: 'schedule', id, rule, job };
+  if (value === undefined) await transact({ then: [{ ...step, value: stored?.value, encoding: stored?.encoding }] });
+  else await sendWithValue(step, value);
+  return `Schedule ${id} was stored.`;
+}
+
+function ruleOf(id: string, expression: string, zone: string): ReturnType<typeof scheduleRuleOf> {
+  try {
+    return scheduleRuleOf(id, expression, zone, Date.now());
+  } catch (error) {
+    throw new Refusal((error as Error).message);
+  }
 }
 
 const ownFields: readonly string[] = ['id', 'expression', 'timeZone', 'nextTick', 'value', 'encoding'];
@@ -94,6 +105,7 @@ export function removal(queue: QueueRef, id: string): Change {
   return {
     label: 'Remove',
     subject: `schedule ${id}`,
+    writes: keysOf(queue),
     warning: 'It pushes no more jobs. Those that it has pushed stay.',
     run: async () =>
       `Schedule ${id} ${(await act(queue, { action: 'unschedule', id })).ok ? 'was removed' : 'no longer exists'}.`,

@@ -5,9 +5,9 @@ import { preview } from '../data/map.js';
 import { duration, time } from '../format.js';
 import { Badge, Table } from '../parts.js';
 import { leastOverdueMs } from './cron-state.js';
-import { FormDialog } from './form.js';
+import { FormButton, FormDialog } from './form.js';
 import { nameOf, prefixOf, queueLink } from './requests.js';
-import { type ListedSchedule, removal, saving } from './stored-schedules.js';
+import { type ListedSchedule, removal, save } from './stored-schedules.js';
 
 interface StoredTableProps {
   readonly label: string;
@@ -41,14 +41,9 @@ export function StoredTable({ label, rows, empty, changes, showsQueue }: StoredT
           <code class="clip">{preview(schedule)}</code>
         </td>
         <td class="row-actions">
-          <button
-            type="button"
-            aria-label={`Edit schedule ${id}`}
-            disabled={changes.blocked !== null}
-            onClick={() => setEdited({ queue, schedule })}
-          >
+          <FormButton queue={queue} aria-label={`Edit schedule ${id}`} onClick={() => setEdited({ queue, schedule })}>
             Edit
-          </button>
+          </FormButton>
           {changes.button(removal(queue, id))}
         </td>
       </tr>
@@ -63,16 +58,12 @@ export function StoredTable({ label, rows, empty, changes, showsQueue }: StoredT
       >
         {rows.map(rowOf)}
       </Table>
-      {edited && <EditDialog {...edited} changes={changes} onClose={() => setEdited(null)} />}
+      {edited && <EditDialog {...edited} onClose={() => setEdited(null)} />}
     </>
   );
 }
 
-function EditDialog({
-  queue,
-  schedule,
-  ...dialog
-}: ListedSchedule & { readonly changes: Changes; onClose(): void }): VNode {
+function EditDialog({ queue, schedule, onClose }: ListedSchedule & { onClose(): void }): VNode {
   const { id, encoding } = schedule;
   const json = encoding === undefined ? JSON.stringify(schedule.value, null, 2) : undefined;
   const fields: Record<string, { label: string; initial: string; required?: true; type?: 'json' }> = {
@@ -86,10 +77,10 @@ function EditDialog({
       verb="Save"
       note={`It keeps ${json === undefined ? 'its bytes and ' : ''}the options of its jobs. A program that sets this schedule undoes the edit.`}
       fields={fields}
-      plan={({ expression = '', zone = '', value }) =>
-        saving(queue, { id, expression, zone, value: value === json ? undefined : value }, true)
+      run={({ expression = '', zone = '', value }) =>
+        save(queue, { id, expression, zone, value: value === json ? undefined : value }, true)
       }
-      {...dialog}
+      {...{ queue, onClose }}
     />
   );
 }

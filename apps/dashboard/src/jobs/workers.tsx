@@ -6,7 +6,7 @@ import { useChanges } from '../changes.js';
 import { compareAndSet, type Entry, type Page, useQuery } from '../data/map.js';
 import { Badge, Card, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
-import { FormDialog } from './form.js';
+import { FormButton, FormDialog } from './form.js';
 import { prefixOf, type QueueRef } from './requests.js';
 
 /** A worker watches its own key, and adopts a value with `isRequest`. */
@@ -24,7 +24,7 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
   const [afters, setAfters] = useState<readonly string[]>([]);
   const [edited, setEdited] = useState<{ readonly key: string; readonly concurrency: number } | null>(null);
   const prefix = `${prefixOf(queue)}workers/`;
-  const polled = useQuery<Page>({ type: 'range', prefix, after: afters.at(-1), limit: 25 }, changes.revision);
+  const polled = useQuery<Page>({ type: 'range', prefix, after: afters.at(-1), limit: 25 });
   const row = ({ key, value }: Entry): VNode => {
     const { process, paused, concurrency } = Object(value);
     const id = key.slice(prefix.length);
@@ -42,11 +42,12 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
           {changes.button({
             label: paused ? 'Resume' : 'Pause',
             subject: `worker ${id}`,
+            writes: { key },
             run: () => configure(key, { paused: !paused }),
           })}
-          <button type="button" disabled={changes.blocked !== null} onClick={() => setEdited({ key, concurrency })}>
+          <FormButton queue={queue} onClick={() => setEdited({ key, concurrency })}>
             Set concurrency
-          </button>
+          </FormButton>
         </td>
       </tr>
     );
@@ -66,7 +67,7 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
         <FormDialog
           title={`Worker ${edited.key.slice(prefix.length)}`}
           verb="Save"
-          changes={changes}
+          queue={queue}
           fields={{
             count: {
               label: 'The most jobs at once',
@@ -76,10 +77,7 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
               initial: edited.concurrency,
             },
           }}
-          plan={({ count }) =>
-            () =>
-              configure(edited.key, { concurrency: Number(count) })
-            }
+          run={({ count }) => configure(edited.key, { concurrency: Number(count) })}
           onClose={() => setEdited(null)}
         />
       )}
