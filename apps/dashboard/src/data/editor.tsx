@@ -48,7 +48,7 @@ async function conflictOf({ key, version }: Entry, draft: Draft | null): Promise
     return new Refusal(`${key} has expired or was deleted. Nothing was written.${next}`);
   }
   const cause = version === 0 ? 'This key exists already' : 'Someone has changed this key since you opened it';
-  return new Refusal(`${cause}. Nothing was written. Copy your text, and open the key again.`);
+  return new Refusal(`${cause}. Nothing was written to ${key}. Copy your text, and open the key again.`);
 }
 
 export function Editor({ entry, onClose }: EditorProps): VNode {
