@@ -69,9 +69,6 @@ importers:
       snappyjs:
         specifier: ^0.7.0
         version: 0.7.0
-      undici:
-        specifier: ^6.29.1
-        version: 6.29.1
       ws:
         specifier: ^8.23.2
         version: 8.23.2
@@ -601,9 +598,6 @@ importers:
       sqlite3:
         specifier: '*'
         version: 6.0.1
-      undici:
-        specifier: ^6.29.1
-        version: 6.29.1
       yaml:
         specifier: ^2.9.0
         version: 2.9.1
@@ -11818,7 +11812,8 @@ snapshots:
 
   undici-types@8.9.0: {}
 
-  undici@6.29.1: {}
+  undici@6.29.1:
+    optional: true
 
   unicode-emoji-modifier-base@1.0.0: {}
 

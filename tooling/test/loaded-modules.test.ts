@@ -37,3 +37,25 @@ test('a member without a configuration file, a log line or an admin API loads on
   const others = namesIn(loaded.member, libraryOf).filter((name) => !ofTransport.test(name) && !ofStore.test(name));
   expect(others).toEqual([]);
 });
+
+async function loadedByCommand(...args: string[]): Promise<string[]> {
+  const lister = new URL('fixtures/list-modules.mjs', import.meta.url).href;
+  const cli = fileURLToPath(new URL('../../packages/cli/dist/cli.js', import.meta.url));
+  return JSON.parse((await outputOf(process.execPath, ['--import', lister, cli, ...args])).split('\n').at(-1));
+}
+
+test('`raft --version` loads a few files, and no other package', async () => {
+  const files = await loadedByCommand('--version');
+  expect([namesIn(files, libraryOf), namesIn(files, ownPackageOf)]).toEqual([[], ['cli']]);
+  expect(files.length).toBeLessThan(5);
+});
+
+test("`raft status` loads no other command, no server, and no configuration's schema", async () => {
+  const files = await loadedByCommand('--timeout', '100ms', '-e', `127.0.0.1:${await freePorts(1)}`, 'status');
+  expect(namesIn(files, libraryOf)).toEqual(['commander']);
+  expect(namesIn(files, ownPackageOf)).toEqual(['admin-http', 'cli', 'config', 'core', 'middleware', 'wire']);
+  expect(
+    files.filter((file) => /(admin-http|config)\/dist\/(index|shared-describe|shared-routes)|commands\/kv/.test(file)),
+  ).toEqual([]);
+  expect(files.length).toBeLessThan(95);
+});

@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { loadCommands } from '../src/command-table.js';
+import { terminalOf } from '../src/output/terminal.js';
+import { makeProgram } from '../src/program.js';
 import { allCommands } from './support/commands.js';
 import { raft } from './support/shell.js';
 
@@ -20,4 +23,19 @@ it('the help of `--namespace` names the commands that take it, and no other', as
     if (!notes.includes('has no namespaces')) taking.push(command);
   }
   expect(named.sort()).toEqual(taking.sort());
+});
+
+it('the name of each command loads that command, and not all others', async () => {
+  const names = new Set(allCommands().map((path) => path.split(' ')[0]));
+  // Its script lists all commands.
+  names.delete('completion');
+  for (const name of names) {
+    const { commands } = makeProgram({ io: terminalOf({}), act: () => async () => {} }, await loadCommands(name));
+    expect(commands.map((command) => command.name())).toContain(name);
+    expect(commands.length, name).toBeLessThan(10);
+  }
+});
+
+it.each([['--help', 'kv'], ['help'], ['-e', 'kv', '--help']])('`raft %s` lists all commands', async (...args) => {
+  expect((await raft(args)).out).toBe((await raft(['--help'])).out);
 });

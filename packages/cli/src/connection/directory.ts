@@ -1,4 +1,7 @@
+import { Agent } from 'node:http';
 import { invalidArgument } from '@raft/core/internal';
+import { agentPool } from '@raft/middleware/internal';
+import { httpFetch } from './http-fetch.js';
 import type { TargetFlags } from './target.js';
 
 /** Stands for the member of `--dir`. The name is never resolved. */
@@ -9,17 +12,16 @@ export async function fetchIn(dir: string, flags: TargetFlags, timeoutMs: number
   if ((flags.endpoint ?? flags.context) !== undefined) {
     throw invalidArgument('--dir names the member: leave out --endpoint and --context');
   }
-  const [{ adminSocket }, { Agent, fetch }] = await Promise.all([import('@raft/node/local'), import('undici')]);
+  const { adminSocket } = await import('@raft/node/local');
   // Fails now, with an error that names the directory instead of the URL.
   (await adminSocket(dir, timeoutMs)).destroy();
-  const dispatcher = new Agent({
-    connect: (_, done) =>
-      void adminSocket(dir, timeoutMs).then(
-        (socket) => done(null, socket),
-        (error) => done(error, null),
-      ),
-  });
-  const routed = (url: string, init: object) =>
-    fetch(url, url.startsWith(directoryUrl) ? { ...init, dispatcher } : init);
-  return routed as unknown as typeof globalThis.fetch;
+  const agent = new Agent({ keepAlive: true, timeout: 4_000 });
+  agent.createConnection = (_, done) =>
+    void adminSocket(dir, timeoutMs).then(
+      (socket) => done?.(null, socket),
+      // Node reads no socket after an error.
+      (error) => done?.(error, undefined as never),
+    );
+  const others = agentPool();
+  return httpFetch((url) => (url.href.startsWith(directoryUrl) ? agent : others(url)));
 }

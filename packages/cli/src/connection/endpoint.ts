@@ -91,7 +91,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   ],
   [/wrong version number|packet length too long/i, 'the node does not use TLS: write the endpoint with http://'],
   [
-    /from http:.*(other side closed|ECONNRESET|HTTP\/1\.1 protocol)/i,
+    /from http:.*(socket hang up|ECONNRESET|Parse Error)/i,
     'check that this is the port of the admin API; if it uses TLS, pass --cacert or an https:// endpoint',
   ],
 ];

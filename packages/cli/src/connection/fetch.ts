@@ -1,52 +1,19 @@
-import type { Socket } from 'node:net';
-import { proxyFor } from '@raft/core/extensions';
+import { agentPool } from '@raft/middleware/internal';
+import { clientNames } from '@raft/wire/client';
 import type { Io } from '../io.js';
+import { httpFetch } from './http-fetch.js';
 import type { Target } from './target.js';
-import { readTlsFiles, usesTls } from './tls.js';
+import { readTlsFiles } from './tls.js';
 
-/**
- * The `fetch` for a target. Node's own takes no certificates. It also keeps dialling after a request was cancelled, so
- * an endpoint that has vanished would keep the process alive for 10 s after another one has done the work.
- */
+/** The `fetch` for a target, with its certificates. */
 export async function fetchFor(target: Target, env: Io['env']): Promise<typeof globalThis.fetch> {
-  if (!usesTls(target) && target.endpoint.length === 1) return globalThis.fetch;
-  const [tls, { Agent, buildConnector, fetch, ProxyAgent }, { clientNames }] = await Promise.all([
-    readTlsFiles(target, env),
-    import('undici'),
-    import('@raft/wire/client'),
-  ]);
   const names = clientNames();
-  const connect = buildConnector({ ...tls, lookup: (...args) => names.dial({}).lookup(...args) });
-  const dialling = new Set<Socket>();
-  const direct = new Agent({
-    connect: (options, done) => {
-      // The connector returns its socket, although its type does not say so.
-      const socket: unknown = connect(options, (...result) => {
-        dialling.delete(socket as Socket);
-        done(...result);
-      });
-      dialling.add(socket as Socket);
-    },
-  });
-  const proxies = new Map<string, InstanceType<typeof ProxyAgent>>();
+  const tls = await readTlsFiles(target, env);
+  const fetch = httpFetch(agentPool({ ...tls, lookup: (...args) => names.dial({}).lookup(...args) }));
   let requests = 0;
-  const send = async (url: string, init: object): Promise<unknown> => {
-    const uri = proxyFor(url)?.href;
-    if (uri !== undefined) {
-      if (!usesTls(target)) return globalThis.fetch(url, init);
-      if (!proxies.has(uri)) proxies.set(uri, new ProxyAgent({ uri, requestTls: tls }));
-      return fetch(url, { ...init, dispatcher: proxies.get(uri)! });
-    }
+  return (url, init) => {
     requests++;
-    try {
-      return await fetch(url, { ...init, dispatcher: direct });
-    } finally {
-      if (--requests === 0) {
-        names.close();
-        for (const socket of dialling) socket.destroy(new Error('no request waits for this connection'));
-      }
-    }
+    // Ends the look-ups that no request waits for.
+    return fetch(url, init).finally(() => --requests === 0 && names.close());
   };
-  // Node's fetch is undici's, but their typings come from different versions.
-  return send as typeof globalThis.fetch;
 }

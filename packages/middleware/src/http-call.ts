@@ -1,48 +1,42 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import type { Socket } from 'node:net';
-import { agentFor, proxyFor } from '@raft/core/extensions';
 import type { RequestBody } from './bodies.js';
 import { sendUpload } from './upload.js';
 
 const connectTimeoutMs = 10_000;
-/** Below the five seconds after which many servers close a connection. A shorter time in the leader's `Keep-Alive` counts too. */
-const idleMs = 4_000;
-/** A response whose leader has vanished must not hold its client for ever. */
+/** A response whose server has vanished must not hold its client for ever. */
 const silenceMs = 300_000;
 
-const agents = new Map<string, Agent>();
-
-/** An idle connection keeps no process alive. */
-function agentOf({ href, protocol }: URL): Agent {
-  const route = `${protocol}${proxyFor(href) ?? ''}`;
-  if (!agents.has(route)) agents.set(route, agentFor(href, { keepAlive: true, timeout: idleMs }));
-  return agents.get(route)!;
-}
-
-export interface LeaderCallOptions {
+/** @internal */
+export interface HttpCallOptions {
+  readonly agent: Agent;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly upload: RequestBody | null;
+  readonly upload: RequestBody | string | null;
   readonly signal: AbortSignal;
   /** For the headers of the response. */
   readonly timeoutMs: number;
 }
 
-/** One HTTP request to the leader. It is never sent twice. */
-export class LeaderCall {
+/**
+ * One HTTP request. It is never sent twice.
+ * @internal
+ */
+export class HttpCall {
   /** Resolves once the headers of the response have arrived. */
   readonly answer: Promise<IncomingMessage>;
   /** While this is false, nothing was sent. An error's code does not tell: `ECONNRESET` also occurs in a TLS handshake. */
   wasConnected = false;
   readonly #outgoing: ClientRequest;
   #incoming: IncomingMessage | undefined;
+  #reject: (reason: unknown) => void = () => {};
 
-  constructor(url: URL, { method, headers, upload, signal, timeoutMs }: LeaderCallOptions) {
+  constructor(url: URL, { agent, method, headers, upload, signal, timeoutMs }: HttpCallOptions) {
     signal.throwIfAborted();
     const isSecure = url.protocol === 'https:';
-    // Credentials in the leader's URL are not the client's.
-    const options = { method, headers, agent: agentOf(url), auth: null };
+    // Credentials in the URL must not be lent to a forwarded request.
+    const options = { method, headers, agent, auth: null };
     const { ca, cert, key } = https.globalAgent.options;
     const outgoing = isSecure ? https.request(url, { ca, cert, key, ...options }) : http.request(url, options);
     this.#outgoing = outgoing;
@@ -51,6 +45,7 @@ export class LeaderCall {
     signal.addEventListener('abort', abort);
     outgoing.on('socket', (socket) => this.#watchConnecting(socket, isSecure));
     this.answer = new Promise((resolve, reject) => {
+      this.#reject = reject;
       outgoing.on('error', reject).on('response', (incoming) => {
         clearTimeout(timer);
         this.#receive(incoming);
@@ -63,13 +58,15 @@ export class LeaderCall {
         if (this.#incoming === undefined) reject(new Error('the connection was closed'));
       });
     });
-    if (upload === null) outgoing.end();
+    if (upload === null || typeof upload === 'string') outgoing.end(upload ?? undefined);
     else sendUpload(upload, outgoing);
   }
 
   /** Destroying only the request would drop the unread part of its response, which would then end in good order. */
   abort(reason: unknown): void {
     (this.#incoming ?? this.#outgoing).destroy(reason as Error);
+    // A request that has no socket yet would report it only later.
+    this.#reject(reason);
   }
 
   #abortAfter(ms: number, what: string): NodeJS.Timeout {
@@ -96,24 +93,30 @@ export class LeaderCall {
     const outgoing = this.#outgoing;
     const { socket } = incoming;
     this.#incoming = incoming;
-    // A leader that has responded in full reads no more of the upload.
+    // A server that has responded in full reads no more of the upload.
     if (!outgoing.writableFinished) incoming.once('end', () => outgoing.writableFinished || outgoing.destroy());
     const timer = setTimeout(() => {
       // A client that has yet to read what has arrived is the cause of the silence.
       if (incoming.readableLength > 0 || socket.isPaused()) timer.refresh();
-      else this.abort(new Error(`the leader has sent nothing for ${silenceMs} ms`));
+      else this.abort(new Error(`the server has sent nothing for ${silenceMs} ms`));
     }, silenceMs).unref();
-    const refresh = (): void => void timer.refresh();
-    socket.on('data', refresh);
+    const onData = (): void => {
+      timer.refresh();
+      // A response that nobody reads must not keep the process alive.
+      if (incoming.complete) socket.unref();
+    };
+    socket.on('data', onData);
+    // Node is still parsing the packet that has the headers.
+    queueMicrotask(() => outgoing.destroyed || onData());
     outgoing.once('close', () => {
       clearTimeout(timer);
-      socket.off('data', refresh);
+      socket.off('data', onData);
     });
   }
 }
 
 /**
- * A leader that refuses an upload may respond and close at once. The next write then fails, and Node would close the socket
+ * A server that refuses an upload may respond and close at once. The next write then fails, and Node would close the socket
  * with that response unread. Reading finds either the response or the end of the connection.
  */
 function readOnAfterFailedWrite(socket: Socket): void {
@@ -123,5 +126,5 @@ function readOnAfterFailedWrite(socket: Socket): void {
   };
   const { _write: write, _writev: writev } = socket;
   socket._write = (chunk, encoding, done) => write.call(socket, chunk, encoding, lenient(done));
-  socket._writev = (chunks, done) => writev?.call(socket, chunks, lenient(done));
+  if (writev) socket._writev = (chunks, done) => writev.call(socket, chunks, lenient(done));
 }
