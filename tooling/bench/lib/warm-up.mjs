@@ -27,10 +27,10 @@ const warmFor = new WeakMap();
  * @param {Point} point
  * @param {number} windowMs as asked for
  * @param {number} [rounds]
- * @param {number} [mostMs] of each subject's warm-up
+ * @param {{ operations: number, ms: number }} [limits] of each subject's warm-up
  */
-export async function prepare(subjects, point, windowMs, rounds = leastWindow.rounds, mostMs = warmUp.ms) {
-  const warming = new Set(subjects.map((subject) => warmingUp(subject, point, mostMs)));
+export async function prepare(subjects, point, windowMs, rounds = leastWindow.rounds, limits = warmUp) {
+  const warming = new Set(subjects.map((subject) => warmingUp(subject, point, limits)));
   let neededMs = 0;
   while (warming.size > 0) {
     for (const pieces of warming) {
@@ -45,10 +45,10 @@ export async function prepare(subjects, point, windowMs, rounds = leastWindow.ro
 
 /**
  * Yields between the pieces of a warm-up, and returns the milliseconds per operation in the last.
- * @param {Subject} subject @param {Point} point @param {number} mostMs
+ * @param {Subject} subject @param {Point} point @param {{ operations: number, ms: number }} limits
  * @returns {AsyncGenerator<void, number>}
  */
-async function* warmingUp(subject, point, mostMs) {
+async function* warmingUp(subject, point, limits) {
   const load = { ...point, durationMs: pieceMs };
   const kind = `${point.clients} clients, ${point.operation}`;
   const kinds = warmFor.get(subject) ?? new Set();
@@ -60,7 +60,7 @@ async function* warmingUp(subject, point, mostMs) {
     const { operations, durationMs } = await subject.load(load);
     done += operations;
     ms += durationMs;
-    if (isWarm || done >= warmUp.operations || ms >= mostMs) return durationMs / Math.max(1, operations);
+    if (isWarm || done >= limits.operations || ms >= limits.ms) return durationMs / Math.max(1, operations);
     yield;
   }
 }

@@ -19,7 +19,8 @@ export const about =
 
 /** The suite has many rows, so its windows are a fraction of `--seconds`. */
 const windowShare = 1 / 8;
-const mostWarmUpMs = 1_500;
+/** The fastest rows pass the usual number of operations before their code is optimized. */
+const warmUp = { operations: 100_000, ms: 1_250 };
 
 /** @param {Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run(context) {
@@ -74,7 +75,7 @@ async function measureRow(row, context, profiles) {
     const subjects = await Promise.all(starts);
     // A new process has nothing to warm up.
     const isCold = clients === 1;
-    if (!quick && !isCold) await prepare(subjects, point, windowMs, rounds, mostWarmUpMs);
+    if (!quick && !isCold) await prepare(subjects, point, windowMs, rounds, warmUp);
     const samples = await takeTurns(subjects, point, { rounds, windowMs, quick: true, hasLeadIn: !isCold });
     const [floor, ...builds] = [...samples].map(([{ name }, own]) => costOf(name, own));
     if (context.profiles !== undefined) {
