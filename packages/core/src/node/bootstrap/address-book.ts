@@ -15,6 +15,8 @@ export interface AddressBookParts extends NodeContext {
    * configuration.
    */
   accepted(): readonly PeerAddress[];
+  /** See `OpenedData`. They are dialled until the log is whole. */
+  readonly laterMembers: readonly PeerAddress[];
   /** The nodes at the addresses of `join`. */
   targets(): readonly PeerAddress[];
   /**
@@ -115,10 +117,11 @@ export class AddressBook {
    * peers.
    */
   syncPeers(): void {
-    const { replica, transport, accepted, targets, options, discoveredPeers } = this.parts;
+    const { replica, transport, accepted, laterMembers, targets, options, discoveredPeers } = this.parts;
     const { members } = replica.configuration;
     const listed = [
       ...(members.length > 0 ? [] : accepted()),
+      ...(replica.log.isWhole ? [] : laterMembers),
       ...targets(),
       ...options.peers,
       ...(discoveredPeers?.nodes ?? []),

@@ -31,7 +31,7 @@ import { WaitLog } from './wait-log.js';
 
 export interface BootstrapperParts
   extends ContextWith<'driver' | 'peerRpc'>,
-    Pick<AddressBookParts, 'isReached' | 'lostSince'>,
+    Pick<AddressBookParts, 'isReached' | 'lostSince' | 'laterMembers'>,
     Pick<PeerContactParts, 'underlyingTransport' | 'isSuperseded' | 'knowsLater' | 'onLost' | 'onFound'> {
   readonly identity: Identity;
   readonly held: HeldStart | null;

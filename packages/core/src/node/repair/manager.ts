@@ -4,9 +4,11 @@ import type { Snapshots } from '../snapshots/snapshots.js';
 import { LogRepair } from './log-repair.js';
 import { PeerFetch } from './peer-fetch.js';
 import { Scrubber } from './scrubber.js';
-import { TailRepair } from './tail-repair.js';
+import { TailRepair, type TailRepairParts } from './tail-repair.js';
 
-export interface RepairManagerParts extends ContextWith<'driver' | 'durable' | 'peerRpc' | 'capabilities' | 'applied'> {
+export interface RepairManagerParts
+  extends TailRepairParts,
+    ContextWith<'durable' | 'peerRpc' | 'capabilities' | 'applied'> {
   snapshots(): Snapshots;
 }
 

@@ -19,10 +19,13 @@ export class PeerFetch {
    * Fetches the entries that follow `after`, at least one, from a peer whose log contains `upTo`. Peers have one
    * election timeout to respond.
    */
-  ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
-    const { replica, peerRpc, clock, options } = this.parts;
+  ask(
+    after: LogPosition,
+    upTo: LogPosition,
+    peers: readonly string[] = this.parts.replica.others(),
+  ): Promise<readonly EntryBlock[] | NoEntries> {
+    const { peerRpc, clock, options } = this.parts;
     return new Promise((resolve) => {
-      const peers = replica.others();
       let why: NoEntries = peers.length > 0 ? 'unanswered' : 'missing';
       const timer = clock.setTimer(() => resolve(why), options.electionTimeoutMinMs);
       for (const peer of peers) {

@@ -1,6 +1,12 @@
 import type { Timer } from '../../contracts/clock.js';
+import type { PeerAddress } from '../../contracts/transport.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { PeerFetch } from './peer-fetch.js';
+
+export interface TailRepairParts extends ContextWith<'driver'> {
+  /** See `OpenedData`. */
+  readonly laterMembers: readonly PeerAddress[];
+}
 
 /**
  * A node with an incomplete log does not vote. If no leader can be elected without it, it fetches the lost entries from
@@ -11,7 +17,7 @@ export class TailRepair {
   private stopped = false;
 
   constructor(
-    private readonly parts: ContextWith<'driver'>,
+    private readonly parts: TailRepairParts,
     private readonly others: PeerFetch,
   ) {}
 
@@ -30,12 +36,13 @@ export class TailRepair {
   }
 
   private async restoreEntries(): Promise<void> {
-    const { replica, driver } = this.parts;
+    const { replica, driver, laterMembers } = this.parts;
     const { log } = replica;
     // A leader replicates the missing entries anyway.
     while (!log.isWhole && replica.leader === null) {
       const end = { index: log.lastIndex, term: log.lastTerm };
-      const blocks = await this.others.ask(end, log.promised!);
+      const peers = new Set([...replica.others(), ...laterMembers.map(({ id }) => id)]);
+      const blocks = await this.others.ask(end, log.promised!, [...peers]);
       if (typeof blocks === 'string') return;
       driver.input(() => replica.restoreEntries(end, blocks));
     }

@@ -164,13 +164,13 @@ function withRequests<C, R, Q, A>(loop: Loop<C, R, Q, A>, later: Later<C, R, Q, 
 
 function withState<C, R, Q, A>(
   below: RequestParts<C, R, Q, A>,
-  { identity, state, recovered }: Loaded<C, R>,
+  { identity, laterMembers, state, recovered }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): StateParts<C, R, Q, A> {
   const { options, replica, transport, replayGuard } = below;
   const { stateMachine, codec } = options;
   const { sessions } = recovered;
-  const repairManager = new RepairManager({ ...below, snapshots: (): Snapshots => snapshots });
+  const repairManager = new RepairManager({ ...below, laterMembers, snapshots: (): Snapshots => snapshots });
   const stateHashes = new StateHashes(
     stateMachine,
     (stateHash) => consistencyCheck.reached(stateHash),
@@ -274,7 +274,7 @@ function withState<C, R, Q, A>(
 
 function withCluster<C, R, Q, A>(
   below: StateParts<C, R, Q, A>,
-  { identity, held }: Loaded<C, R>,
+  { identity, held, laterMembers }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): Parts<C, R, Q, A> {
   const { options, replica, calls, runner } = below;
@@ -315,6 +315,7 @@ function withCluster<C, R, Q, A>(
     automaticChanges: leaderService.automaticChanges,
     admission,
     held,
+    laterMembers,
     onRestoredPeer: (id) => leaderService.autopilot.expedite(id),
     isReached: (id) => nodeMonitor.peers.isReached(id),
     lostSince: (id) => nodeMonitor.peers.lossOf(id)?.since ?? null,

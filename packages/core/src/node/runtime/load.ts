@@ -1,9 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
 import { requireCheckpointedState } from '../../disk/checkpoint.js';
 import { DurableLog } from '../../disk/durable-log.js';
-import type { Boot, Identity } from '../../disk/identity.js';
 import { divergedKey, inheritedEndKey } from '../../disk/keys.js';
-import type { StoredState } from '../../disk/load.js';
 import { readRecord } from '../../disk/record.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
@@ -16,17 +14,15 @@ import { type RecoveredState, recoverState } from '../apply/recover-state.js';
 import type { ResolvedOptions } from '../config/options.js';
 import { ReplayGuard } from '../divergence/replay-guard.js';
 import { loadPromisedStickiness } from '../leadership/lease-promise.js';
-import { openData } from './open-storage.js';
+import { type OpenedData, openData } from './open-storage.js';
 import type { Owner } from './parts.js';
 
 /** What a node has read from its storage. */
-export interface Loaded<C, R> {
+export interface Loaded<C, R> extends OpenedData {
   readonly runner: MachineRunner<C, R>;
   readonly replayGuard: ReplayGuard | null;
-  readonly identity: Identity & { readonly life: Boot };
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
-  readonly state: StoredState;
   readonly held: HeldStart | null;
   readonly recovered: RecoveredState<R>;
   readonly promisedStickinessMs: number;
@@ -54,7 +50,7 @@ export async function load<C, R, Q, A>(
     machineApplied: last === undefined ? kept : 0,
     hasDiverged: options.code.isReplayed && (await readRecord<true>(storage, divergedKey)) === true,
   };
-  const { identity, state } = await openData(options, reading);
+  const { identity, state, laterMembers } = await openData(options, reading);
   const isInProcess = options.transport.isInProcess === true;
   const start = await holdStart(state, { storage, durable, company: options, isInProcess });
   const machineApplied = last === undefined || kept === 0 ? kept : validLastApplied(kept, last, state);
@@ -82,5 +78,5 @@ export async function load<C, R, Q, A>(
   // `lastApplied` without this check.
   if (last !== undefined) await storage.delete(inheritedEndKey, { sync: true });
   const promisedStickinessMs = await loadPromisedStickiness(storage);
-  return { runner, replayGuard, identity, durable, store, ...start, recovered, promisedStickinessMs };
+  return { runner, replayGuard, identity, laterMembers, durable, store, ...start, recovered, promisedStickinessMs };
 }

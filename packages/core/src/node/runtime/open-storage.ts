@@ -1,4 +1,5 @@
 import type { BatchOp } from '../../contracts/storage.js';
+import type { PeerAddress } from '../../contracts/transport.js';
 import { type Boot, checkIdentity, drawName, type Identity, nextBoot, writeIdentity } from '../../disk/identity.js';
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
@@ -9,20 +10,25 @@ import { having } from '../../util/optional-methods.js';
 import { nothingPromised } from '../bootstrap/formation-ballots.js';
 import type { NodeOptions } from '../context/context.js';
 
+export interface OpenedData {
+  readonly identity: Identity & { readonly life: Boot };
+  readonly state: StoredState;
+  /** If the intact entries name no other member, those that joined in the entries behind the damage. */
+  readonly laterMembers: readonly PeerAddress[];
+}
+
 /**
  * Loads the node's data and begins a new boot. Corrupt data are kept, and repaired from the other members. Without
  * other members, the start fails with `RAFT_STORAGE_CORRUPT` and nothing is changed.
  */
-export async function openData(
-  options: NodeOptions,
-  parts: Omit<StoredStateParts, 'storage'>,
-): Promise<{ readonly identity: Identity & { readonly life: Boot }; readonly state: StoredState }> {
+export async function openData(options: NodeOptions, parts: Omit<StoredStateParts, 'storage'>): Promise<OpenedData> {
   const { storage, logger } = options;
   const state = await new StoredStateReader({ ...parts, storage }).read();
   const { log, damaged, forgot } = state;
   if (state.identity !== null) checkIdentity(state.identity, options);
+  let laterMembers: readonly PeerAddress[] = [];
   if (!log.isWhole || forgot) {
-    if (await isAlone(state, options)) throw corruptRecord(storage, damaged[0] ?? `log entry ${log.lastIndex + 1}`);
+    if (seemsAlone(state, options)) laterMembers = await requireLaterMembers(state, options);
     const last = log.lastIndex;
     if (parts.hasDiverged === true && damaged.length === 0 && !forgot) {
       logger.warn(
@@ -42,20 +48,27 @@ export async function openData(
   // The node's new incarnation (storage identity) is now durable, and tells peers that it has lost writes. So the
   // storage can clear its own record of the loss.
   if (parts.lostWrites) await having(storage, 'acceptLoss')?.acceptLoss();
-  return { identity, state };
+  return { identity, state, laterMembers };
 }
 
-/** Whether there is no peer to repair the data from. */
-async function isAlone(state: StoredState, options: NodeOptions): Promise<boolean> {
-  const { members, log, forgot, isRepairUnfinished } = state;
-  const isOnlyMember = (known: readonly { readonly id: string }[]): boolean =>
-    known.length > 0 && known.every(({ id }) => id === options.nodeId);
-  if (!isOnlyMember(members.length > 0 ? members : options.peers)) return false;
-  // It no longer knows where its log ended, so nothing would keep it from leading the cluster of its intact entries.
-  if (forgot) return true;
-  // The cluster may have grown in the entries that follow the damage. A repair deletes those before it has replaced them all.
-  const later = await lastConfigurationFrom(options.storage, log.lastIndex + 1);
-  return later === undefined ? isRepairUnfinished !== true : isOnlyMember(later.members);
+/** Whether the intact data name no peer to repair the rest from. */
+function seemsAlone({ members }: StoredState, { nodeId, peers }: NodeOptions): boolean {
+  const known = members.length > 0 ? members : peers;
+  return known.length > 0 && known.every(({ id }) => id === nodeId);
+}
+
+/** The cluster may have grown in the entries that follow the damage. Throws if no member can repair this node. */
+async function requireLaterMembers(state: StoredState, { storage, nodeId }: NodeOptions): Promise<PeerAddress[]> {
+  const { log, damaged, forgot, isRepairUnfinished } = state;
+  // A node that no longer knows where its log ended would lead the cluster of its intact entries.
+  if (!forgot) {
+    const later = await lastConfigurationFrom(storage, log.lastIndex + 1);
+    // A repair deletes those entries before it has replaced them all.
+    if (later === undefined && isRepairUnfinished === true) return [];
+    const others = later?.members.filter(({ id }) => id !== nodeId) ?? [];
+    if (others.length > 0) return others;
+  }
+  throw corruptRecord(storage, damaged[0] ?? `log entry ${log.lastIndex + 1}`);
 }
 
 function newIdentity({ identity, log, forgot }: StoredState, options: NodeOptions): Identity {

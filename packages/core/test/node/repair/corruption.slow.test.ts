@@ -132,6 +132,20 @@ describe('the first member of a cluster that has grown', () => {
     expect((await node.read('total')).value).toBe(100);
   });
 
+  it.each([
+    ['the only other voter', 'b', ''],
+    ['the one of two others that runs', 'bc', 'c'],
+  ])('fetches its lost entries from %s, which cannot be elected without it', async (_, joiners, away) => {
+    await using cluster = await grown(joiners, promoting);
+    await cluster.node('a').apply({ add: 1 });
+    const { lastLogIndex } = cluster.node('a').stats();
+    await until(() => cluster.node('b').stats().lastLogIndex >= lastLogIndex);
+    for (const id of away) await cluster.node(id).stop({ graceful: false });
+    await harmed(cluster, flipped('l', second), 'a');
+    const node = await cluster.start('a', alone);
+    expect((await node.read('total')).value).toBe(101);
+  });
+
   it('goes on with a repair that has dropped the entries of the growth', async () => {
     await using cluster = await grown('bc', promoting);
     for (const id of 'bc') await cluster.node(id).stop({ graceful: false });
