@@ -41,10 +41,13 @@ export class NewMembers {
     const where = placeText(node);
     const holder = replica.configuration.members.find((one) => one.id !== node.id && placeText(one) === where);
     if (holder === undefined) return;
-    if (holder.id !== replica.id) {
-      const hasMoved = placeText(peers().members.dialled(holder.id) ?? holder) !== where;
-      if (hasMoved || !(await this.answers(holder.id))) return;
-    }
+    const isSelf = holder.id === replica.id;
+    // Only the other members know where this node is reached.
+    const dialled = isSelf
+      ? replica.others().map((id) => peers().probes.of(id).report?.dials)
+      : [peers().members.dialled(holder.id)];
+    const hasMoved = dialled.some((place) => placeText(place ?? holder) !== where);
+    if (hasMoved || !(isSelf || (await this.answers(holder.id)))) return;
     const next = `give the address of '${node.id}', or stop '${holder.id}' first`;
     throw new RaftError('RAFT_INVALID_PEER', `member '${holder.id}' runs at ${where}, so nothing was changed: ${next}`);
   }

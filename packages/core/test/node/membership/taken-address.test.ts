@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { memoryTransport } from '../../../src/index.js';
 import { addressOf, TestCluster } from '../support/cluster.js';
 
 const changes = {
@@ -28,6 +29,22 @@ it('a new id may take the address of a member that has only just stopped', async
   await leader.transferLeadership('a');
   await cluster.node('c').stop({ graceful: false });
   const { address, port } = addressOf('c');
+  await leader.addNode('d', address, port, { learner: true });
+  expect(leader.configuration().configuration.learners).toEqual(['d']);
+});
+
+it('a node may take the stored address of a leader that has moved', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  await cluster.node('a').barrier();
+  for (const id of 'abc') await cluster.node(id).stop({ graceful: false });
+  // As behind a wildcard address, a does not know where it is reached, and so cannot correct the membership.
+  const moved = { ...addressOf('e'), id: 'a' };
+  const transport = memoryTransport({ network: cluster.network, port: moved.port });
+  const leader = await cluster.start('a', { transport: { ...transport, address: () => addressOf('f') } });
+  for (const id of 'bc') await cluster.start(id, { peers: [moved, addressOf('b'), addressOf('c')] });
+  await leader.barrier();
+  await leader.transferLeadership('a');
+  const { address, port } = addressOf('a');
   await leader.addNode('d', address, port, { learner: true });
   expect(leader.configuration().configuration.learners).toEqual(['d']);
 });
