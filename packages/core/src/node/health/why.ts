@@ -180,11 +180,13 @@ const outlived: Explanation = ({ replica, bootstrapper, options }) => {
   return `cannot rejoin with its data, because ${cause}: ${keep}. ${rejoin}. Otherwise start the members that it knows; ${recover}`;
 };
 
-const outside: Explanation = (running) => {
+const outside: Explanation = (running, now) => {
   const { replica, options } = running;
   const refusal = running.bootstrapper.rejoining?.refusal.current;
   if (refusal && replica.leader === null) return `has asked to join its cluster again: ${refusal}`;
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
+  // The entry that adds it may be among the lost ones, and without a leader no wait brings it back.
+  if (!replica.log.isWhole && replica.leader === null) return incomplete(running, now);
   if (options.leaveOnStop === true && replica.leader === null && replica.configuration.removed?.includes(replica.id)) {
     return `has left its cluster, and rejoins once that has a leader: if this persists, start ${located(running, replica.others(), ', ')}`;
   }

@@ -146,6 +146,17 @@ describe('the first member of a cluster that has grown', () => {
     expect((await node.read('total')).value).toBe(101);
   });
 
+  it('says that it has lost data if not even its first entry is intact', async () => {
+    await using cluster = await grown('b', promoting);
+    await cluster.node('b').stop({ graceful: false });
+    await harmed(
+      cluster,
+      flipped('l', (records) => records[0]),
+      'a',
+    );
+    expect((await cluster.start('a', alone)).why()).toContain('has lost data');
+  });
+
   it('goes on with a repair that has dropped the entries of the growth', async () => {
     await using cluster = await grown('bc', promoting);
     for (const id of 'bc') await cluster.node(id).stop({ graceful: false });
