@@ -27,7 +27,7 @@ function embeddedList() {
 
 <!-- The build writes this page. -->
 
-Our packages contain parts of these libraries. The embedded libraries are not in your lockfile, so \`npm audit\` does not see them, and an override does not
+Our packages contain parts of these libraries. They are not in your lockfile, so \`npm audit\` does not see them, and an override does not
 change them. Check advisories against this list; a fix needs a release of ours.
 
 | library | version | contained in |
