@@ -10,7 +10,7 @@ it('a member is dialled at its stored address first, and then in turn at its reg
   let now = 0;
   const members = new AddressBook(
     contextWith({
-      replica: { id: 'a', configuration, committedConfiguration: configuration },
+      replica: { id: 'a', log: { isWhole: true }, configuration, committedConfiguration: configuration },
       transport: { addPeer: ({ address }: { address: string }) => dialled.push(address) },
       accepted: () => [],
       targets: () => [],
@@ -32,7 +32,7 @@ it('an answer counts only for the address that was probed, because a copy may ru
   const elsewhere = { ...addressOf('b'), address: 'elsewhere' };
   const members = new AddressBook(
     contextWith({
-      replica: { id: 'a', configuration, committedConfiguration: configuration },
+      replica: { id: 'a', log: { isWhole: true }, configuration, committedConfiguration: configuration },
       transport: { addPeer: () => {} },
       accepted: () => [],
       targets: () => [],
