@@ -32,7 +32,16 @@ export class HttpCall {
   #incoming: IncomingMessage | undefined;
   #reject: (reason: unknown) => void = () => {};
 
-  constructor(url: URL, { agent, method, headers, upload, signal, timeoutMs }: HttpCallOptions) {
+  /**
+   * Starts the request once the event loop has polled the network. An idle connection that its server has closed is then
+   * out of the pool, and cannot leave a write in doubt.
+   */
+  static start(url: URL, options: HttpCallOptions): Promise<HttpCall> {
+    // The first immediate may run before the next poll.
+    return new Promise((polled) => setImmediate(setImmediate, polled)).then(() => new HttpCall(url, options));
+  }
+
+  private constructor(url: URL, { agent, method, headers, upload, signal, timeoutMs }: HttpCallOptions) {
     signal.throwIfAborted();
     const isSecure = url.protocol === 'https:';
     // Credentials in the URL must not be lent to a forwarded request.
@@ -76,7 +85,11 @@ export class HttpCall {
   }
 
   #watchConnecting(socket: Socket, isSecure: boolean): void {
-    if (!this.#outgoing.reusedSocket) readOnAfterFailedWrite(socket);
+    if (!this.#outgoing.reusedSocket) {
+      readOnAfterFailedWrite(socket);
+      // The agent would offer it until it is closed on this side too.
+      socket.once('end', () => socket.destroy().emit('agentRemove'));
+    }
     if (!socket.connecting) {
       this.wasConnected = !socket.destroyed;
       return;

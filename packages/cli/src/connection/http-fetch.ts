@@ -17,7 +17,7 @@ export function httpFetch(agentOf: (url: URL) => Agent): typeof globalThis.fetch
     try {
       for (let redirects = 0; redirects <= maxRedirects; redirects++) {
         const url = new URL(hop.url);
-        const call = new HttpCall(url, { agent: agentOf(url), signal, timeoutMs, ...hop });
+        const call = await HttpCall.start(url, { agent: agentOf(url), signal, timeoutMs, ...hop });
         const response = responseFrom(await call.answer, hop.method);
         const next = redirected(hop, response);
         if (next === undefined) {
