@@ -21,8 +21,8 @@ await runNodeProcess(async () => {
   const files = [join(import.meta.dirname, '../node.yaml'), ...process.argv.slice(2)];
   const sections = { http: { host: 'address', port: 'port' } } as const;
   const node = await createNode(files, { stateMachine: store, logger, sections });
-  const { host = '127.0.0.1', port = 8090 } = node.sections.http ?? {};
-  if (!isLoopbackHost(String(host))) {
+  const { host = '127.0.0.1', port = 8090 } = node.sections.http;
+  if (!isLoopbackHost(host)) {
     await node.stop();
     throw new Error(
       `anyone who reaches ${host} could change the data: add authentication to app.ts, and remove this check`,
@@ -32,7 +32,7 @@ await runNodeProcess(async () => {
   return {
     node,
     async start() {
-      await once(server.listen(Number(port), String(host)), 'listening');
+      await once(server.listen(port, host), 'listening');
       await node.start();
     },
     async stop(options) {

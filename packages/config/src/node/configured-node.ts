@@ -12,7 +12,7 @@ import { failStart, plainCopy, releaseAll, stoppedDuringStart } from '@raft/core
 import { withDerived } from '../derived.js';
 import type { LoadedConfig } from '../load.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Sections } from '../sources/sections.js';
+import type { Sections, SectionTypes } from '../sources/sections.js';
 import { type Admission, type Companion, type MetricsPage, type ReloadResult, stopCompanions } from './companion.js';
 import type { Observation } from './observation.js';
 import { type ReloadedNode, Reloader } from './reloader.js';
@@ -31,11 +31,17 @@ const healthCheckName = 'config-reload';
 const pollIntervalMs = 1_000;
 
 /** A node that knows its configuration. */
-export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends RaftNode<C, R, Q, A> {
+export class ConfiguredNode<
+  C = unknown,
+  R = unknown,
+  Q = unknown,
+  A = unknown,
+  S extends SectionTypes = SectionTypes,
+> extends RaftNode<C, R, Q, A> {
   /** The configuration files, including missing ones. */
   readonly configFiles: readonly string[];
   /** The values of the option `sections`, as read when the node was created. */
-  readonly sections: Sections;
+  readonly sections: Sections<S>;
   readonly #companions: readonly Companion[];
   readonly #observation: Observation;
   readonly #reloader: Reloader;
@@ -46,7 +52,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   constructor({ options, companions, observation, loaded, load }: Composition<C, R, Q, A>) {
     super(options);
     this.configFiles = [...loaded.files];
-    this.sections = loaded.sections ?? {};
+    // The sections were read by the types in `S`.
+    this.sections = (loaded.sections ?? {}) as Sections<S>;
     this.#companions = companions;
     this.#observation = observation;
     const reloaded: ReloadedNode = {

@@ -9,8 +9,12 @@ export type SectionKeyType = 'text' | 'address' | 'port' | 'count' | 'duration' 
 /** The application's top-level sections, each with the types of its keys: `{ http: { port: 'port' } }`. */
 export type SectionTypes = Readonly<Record<string, Readonly<Record<string, SectionKeyType>>>>;
 
+type ValueOf<T extends SectionKeyType> = T extends 'text' | 'address' ? string : T extends 'flag' ? boolean : number;
+
 /** The keys that are set in each of the application's sections. */
-export type Sections = Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
+export type Sections<S extends SectionTypes = SectionTypes> = {
+  readonly [Section in keyof S]: { readonly [Key in keyof S[Section]]?: ValueOf<S[Section][Key]> };
+};
 
 const types: Readonly<Record<SectionKeyType, ValueType>> = {
   text: text(),
