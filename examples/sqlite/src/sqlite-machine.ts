@@ -52,8 +52,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     return this.#awaited.get(call) ?? 1;
   }
 
-  apply(applied: AppliedEntry<Call>): unknown {
-    const entry = applied as AppliedEntry<Call> & EntryContext; // A node always sets the optional fields.
+  apply(entry: AppliedEntry<Call>): unknown {
     const { type } = entry.command;
     const run = (sql: Sql): Attempt => {
       const result = this.#attempt(sql, entry.command, entry);

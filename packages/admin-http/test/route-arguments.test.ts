@@ -50,7 +50,7 @@ describe('a change of membership', () => {
 
   it.each([
     ['has caught up', async () => ({ index: 3 }), false],
-    ['is not running yet', () => Promise.reject(late(false)), true],
+    ['is not running yet', async () => ({ index: 1, pending: true }), true],
   ])('that replaces a member succeeds if the member %s', async (_, outcome, pending) => {
     const { node, api } = await startApi();
     vi.spyOn(node, 'replaceNode').mockImplementation(outcome);

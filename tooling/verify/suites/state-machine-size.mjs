@@ -25,7 +25,7 @@ async function measure(size) {
     if (account !== undefined) account.balance += 1n;
   };
   const { stateMachine } = defineStateMachine({ initial: { accounts }, commands: { book } }).create();
-  const entry = { index: 1, term: 1, clusterTime: 0 };
+  const entry = { index: 1, term: 1, clusterTime: 0, wallTime: 0, version: 1 };
   const command = (/** @type {number} */ n) =>
     stateMachine.apply({ ...entry, command: { type: 'book', payload: `account-${(n * 7_919) % size}` } });
   // The first commands copy the collection, and run code that is not optimized yet.

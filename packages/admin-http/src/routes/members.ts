@@ -1,19 +1,6 @@
-import { RaftError } from '@raft/core';
 import * as z from 'zod';
 import { methodRoute } from '../method-route.js';
 import { operationRoute, type Route } from '../route.js';
-
-/** The reset is committed before the leader waits for the node, so a node that is not running yet is no failure. */
-async function outcomeOfReset(replaced: Promise<unknown>): Promise<{ readonly pending: boolean }> {
-  try {
-    await replaced;
-    return { pending: false };
-  } catch (error) {
-    const isLate = error instanceof RaftError && error.code === 'RAFT_CATCH_UP_TIMEOUT';
-    if (isLate && error.details.reached === false) return { pending: true };
-    throw error;
-  }
-}
 
 export const memberRoutes: readonly Route[] = [
   methodRoute('addNode', {
@@ -28,7 +15,7 @@ export const memberRoutes: readonly Route[] = [
   methodRoute('updateNode', { summary: 'Changes the address of a member.' }),
   methodRoute('replaceNode', {
     summary: 'Resets a member that has lost its disk. `pending` is true when it was reset and is not running yet.',
-    respond: outcomeOfReset,
+    respond: async (result) => ({ pending: Object(await result).pending === true }),
   }),
   methodRoute('promoteNode', { summary: 'Promotes a learner to voter.' }),
   methodRoute('demoteNode', { summary: 'Demotes a voter to learner.' }),

@@ -74,10 +74,20 @@ export abstract class ManagingNode extends ReportingNode {
   /**
    * Replaces a member's storage after a lost disk. One change demotes it and allows a node with empty storage to start
    * under its id, at `address` and `port` if given. Resolves when that node has caught up and, below `maxVoters`, votes again.
+   * If it is not reached within `reachTimeoutMs`, resolves with `pending: true`: start it then, and it catches up.
    */
-  replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
+  async replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
     const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };
-    return this.change('replaceNode', { id, ...place, ...waiting(options) }, options);
+    try {
+      return await this.change('replaceNode', { id, ...place, ...waiting(options) }, options);
+    } catch (error) {
+      // The reset is committed before the leader waits for the node, so one that is not running yet is no failure.
+      if (!(error instanceof RaftError && error.code === 'RAFT_CATCH_UP_TIMEOUT' && error.details.reached === false))
+        throw error;
+      const { index, configuration } = this.configuration();
+      if (!configuration.members.some((member) => member.id === id)) throw error;
+      return { index, pending: true };
+    }
   }
 
   /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */

@@ -251,7 +251,8 @@ export class Membership {
   ): Promise<void> {
     const before = memberOf(this.parts.replica.configuration, id);
     const { address = before?.address, port = before?.port } = given;
-    if (typeof address !== 'string' || port === undefined) return;
+    // The plan of the change rejects what is malformed.
+    if (typeof id !== 'string' || typeof address !== 'string' || typeof port !== 'number') return;
     if (address !== before?.address || port !== before.port)
       await this.parts.newMembers.checkAddress({ id, address, port });
   }

@@ -119,6 +119,7 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
       ];
       // Their errors are reported below, which may be too late for Node.
       void Promise.allSettled(writes);
+      parts.proposals.rejectCommitted(why);
       parts.calls.rejectAll(why);
       await endsInTime(() => transportUse.stop(), parts.options.clock);
       await releaseAll([

@@ -2,7 +2,7 @@ import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
 import { Rejection } from '../../sessions/rejection.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
-import { type ApplyCall, unsettled } from './apply-call.js';
+import { type ApplyCall, stoppedBeforeResult, unsettled } from './apply-call.js';
 
 /** Calls whose commands are at consecutive indexes of one term. */
 interface Batch<R> {
@@ -60,6 +60,18 @@ export class AppendedProposals<R> {
     private readonly usualMs: () => number,
     private readonly isCommitted: (index: number, term: number) => boolean,
   ) {}
+
+  /** The node stops. Rejects the calls whose commands are committed, which must not be told that they may still commit. */
+  rejectCommitted(why: RaftError): void {
+    let error: RaftError | undefined;
+    for (const { firstIndex, term, calls } of this.all) {
+      for (const [i, call] of calls.entries()) {
+        if (call.settled || !this.isCommitted(firstIndex + i, term)) continue;
+        error ??= stoppedBeforeResult(why, 'the command is committed, but this node has no result for it');
+        this.calls.reject(call, error);
+      }
+    }
+  }
 
   get batches(): readonly Batch<R>[] {
     return this.all;

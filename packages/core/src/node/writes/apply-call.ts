@@ -101,15 +101,14 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   }
 
   override stopError(why: RaftError): RaftError {
-    if (!this.proposed) return why;
-    // Report the code of the failure that stopped the node, because this command may have caused it.
-    const { code, details } = why.cause instanceof RaftError ? why.cause : why;
-    return new RaftError(code, `${why.message}; the command may still commit`, {
-      cause: why,
-      details,
-      indeterminate: true,
-    });
+    return this.proposed ? stoppedBeforeResult(why, 'the command may still commit') : why;
   }
+}
+
+/** Has the code of the failure that stopped the node, because the command may have caused it. */
+export function stoppedBeforeResult(why: RaftError, fate: string): RaftError {
+  const { code, details } = why.cause instanceof RaftError ? why.cause : why;
+  return new RaftError(code, `${why.message}; ${fate}`, { cause: why, details, indeterminate: true });
 }
 
 const nothing = new Uint8Array(0);

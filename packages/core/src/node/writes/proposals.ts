@@ -297,6 +297,11 @@ export class Proposals<R> {
     this.window.committed(index);
   }
 
+  /** See `AppendedProposals.rejectCommitted`. */
+  rejectCommitted(why: RaftError): void {
+    this.logged.rejectCommitted(why);
+  }
+
   /** The entries from `first` on, all of `term`, are applied. Each has its result in `results`, and its time in `durationsMs`. */
   applied(
     first: number,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { after } from '../support/clock.js';
-import { addressOf, placeOf, TestCluster } from '../support/cluster.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
 
 it.each([
   ['addNode', (leader) => leader.addNode(...placeOf('b'), { timeoutMs: 1_000 })],
@@ -34,4 +34,15 @@ it('after addNode of a running cluster of one, both sides name the cause and rem
   expect((await restarted.apply({ add: 1 })).value).toBe(8);
   await restarted.stop();
   await expect(leader.addNode(...placeOf('d'))).rejects.toThrow('cannot be reached at');
+});
+
+it('replaceNode resolves if the node is started only afterwards, as the advice says', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 100 });
+  await cluster.node('a').transferLeadership('a');
+  await cluster.node('c').stop({ graceful: false });
+  cluster.storages.delete('c');
+  const { index, pending } = await cluster.node('b').replaceNode('c');
+  expect({ index, pending }).toEqual({ index: cluster.node('a').configuration().index, pending: true });
+  await cluster.start('c');
+  await until(() => cluster.node('a').configuration().configuration.voters.includes('c'));
 });
