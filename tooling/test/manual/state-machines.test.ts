@@ -14,6 +14,7 @@ const workloads = {
   Counter: { command: number, queries: [null] },
   Votes: { command: name, queries: names },
   Accounts: bookings(names),
+  Auction: { command: (random) => number(random) * number(random), queries: [null] },
 };
 
 /** The classes of the manual that have a `restore` method. */
