@@ -163,18 +163,18 @@ describe('a write', () => {
     expect(requests).toBe(2);
   });
 
-  it.each(['before', 'just after'])(
-    'takes a new connection if the leader closes the idle one %s the call',
-    async (when) => {
-      const sockets = [];
-      const leader = await serve(({ socket }, response) => response.end(String(sockets.push(socket))));
-      await (await send(leader)).text();
-      await turn();
-      if (when === 'before') sockets[0].destroy();
-      else setImmediate(() => sockets[0].destroy());
-      expect(await (await send(leader, { method: 'PUT', body: 'a' })).text()).toBe('2');
-    },
-  );
+  it.each(['before', 'just after'])('avoids an idle connection that the leader closes %s the call', async (when) => {
+    const sockets = [];
+    const leader = await serve(({ socket }, response) => response.end(String(sockets.push(socket))));
+    const read = async () => (await send(leader)).text();
+    await Promise.all([read(), read()]);
+    // The third request shows which of the two connections is next.
+    await read();
+    await turn();
+    if (when === 'before') sockets[2].destroy();
+    else setImmediate(() => sockets[2].destroy());
+    expect(await (await send(leader, { method: 'PUT', body: 'a' })).text()).toBe('4');
+  });
 
   it('is in doubt after its timeout', async () => {
     const server = createServer();
