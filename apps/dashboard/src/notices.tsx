@@ -18,7 +18,7 @@ export interface Actions {
 }
 
 /** Longer than the double click of every common desktop. */
-const doubleClickMs = 750;
+export const doubleClickMs = 750;
 const noticeMs = 8_000;
 
 export function useActions(): Actions & { readonly notices: VNode } {

@@ -2,6 +2,7 @@ import type { ClusterView, MemberView } from '@raft/admin-http';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { ownFindingsOf } from './member/measures.js';
+import { doubleClickMs } from './notices.js';
 
 export type Tone = 'good' | 'warn' | 'bad' | 'plain';
 
@@ -108,9 +109,18 @@ interface DialogProps extends Parent {
   onClose(): void;
 }
 
-/** A modal form. The browser keeps the focus in it, and closes it on Escape. */
+/**
+ * A modal form. The browser keeps the focus in it, and closes it on Escape. The Enter that has opened it may be held down
+ * or pressed twice, which must not submit a form that the user has not seen.
+ */
 export function Dialog({ title, onSubmit, onClose, children }: DialogProps): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
+  const enter = useRef({ countsFrom: performance.now() + doubleClickMs }).current;
+  const onUse = (): void => void Object.assign(enter, { countsFrom: 0 });
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.target instanceof HTMLTextAreaElement) onUse();
+    else if (event.repeat || event.timeStamp < enter.countsFrom) event.preventDefault();
+  };
   useEffect(() => {
     const opener = document.activeElement as HTMLElement | null;
     dialog.current?.showModal();
@@ -122,7 +132,7 @@ export function Dialog({ title, onSubmit, onClose, children }: DialogProps): VNo
   };
   return (
     <dialog ref={dialog} aria-labelledby="dialog-title" onClose={onClose}>
-      <form onSubmit={submit}>
+      <form onSubmit={submit} onKeyDown={onKeyDown} onInput={onUse}>
         <h2 id="dialog-title">{title}</h2>
         {children}
       </form>

@@ -74,6 +74,8 @@ export function ActionButton({ blocked, waits = false, onClick, type = 'button',
       title={blocked ?? undefined}
       // Unlike `disabled`, this keeps the focus.
       aria-disabled={waits}
+      // Enter clicks for as long as it is held down.
+      onKeyDown={(event) => event.key === 'Enter' && event.repeat && event.preventDefault()}
       onClick={(event) => (waits || event.detail > 1 ? event.preventDefault() : onClick?.())}
     />
   );

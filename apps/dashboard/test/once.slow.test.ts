@@ -72,6 +72,44 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
     });
   });
 
+  describe('Enter', () => {
+    it('that is pressed twice does not submit the dialog that it has opened', async () => {
+      const { kv, button, page, dialog, notice } = await open('data/users%2F');
+      await button('New key').focus();
+      // To the page, the dialog stays new however busy the machine is.
+      await page.evaluate('performance.now = () => 1e9');
+      await page.keyboard.press('Enter');
+      await dialog.waitFor();
+      await page.keyboard.press('Enter');
+      await page.keyboard.press('End');
+      await page.keyboard.type('ada\n');
+      expect(await notice.textContent()).toBe('users/ada was written.');
+      expect(await kv.get('users/')).toBeNull();
+    });
+
+    it('that is held down acts once', async () => {
+      const { kv, button, page } = await open('queues');
+      await queue(kv, 'mails').push(1);
+      await button('Pause queue mails').focus();
+      await page.keyboard.down('Enter');
+      await button('Resume queue mails').click({ trial: true });
+      await page.keyboard.down('Enter');
+      await button(/queue mails$/).click({ trial: true });
+      expect(await queue(kv, 'mails').status()).toMatchObject({ paused: true });
+    });
+  });
+
+  it('a key that is marked for deletion still shows that after its member was away', async () => {
+    const { kv, go, page, sees } = await open('data');
+    await kv.set('old', 1);
+    await go('data//old');
+    await page.getByLabel('Delete this key').check();
+    await page.route('**/cluster', (route) => route.abort());
+    await sees('Not possible: n1 does not answer');
+    await page.unroute('**/cluster');
+    expect(await page.getByLabel('Delete this key').isChecked()).toBe(true);
+  });
+
   describe('over a slow link', () => {
     it('a dialog shows that it works, and writes once', async () => {
       const { kv, press, fill, button, slowLink, notice, page, dialog } = await open('data');

@@ -100,7 +100,8 @@ export function Editor({ entry, onClose }: EditorProps): VNode {
       )}
       {!isNew && blocked === null && (
         <label class="check">
-          <input type="checkbox" onInput={({ currentTarget }) => setDeletes(currentTarget.checked)} /> Delete this key
+          <input type="checkbox" checked={deletes} onInput={({ currentTarget }) => setDeletes(currentTarget.checked)} />{' '}
+          Delete this key
         </label>
       )}
       {isNew && (
