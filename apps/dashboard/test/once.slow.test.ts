@@ -155,11 +155,14 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
       await notice.waitFor({ state: 'detached' });
     });
 
-    it('a write whose answer was lost is not blamed on someone else', async () => {
+    it.each([
+      ['old', 'new'],
+      [{ old: true }, '{"b":1.0, "a":["é"]}'],
+    ])('a write over %j whose answer was lost is not blamed on someone else', async (old, text) => {
       const { kv, press, fill, sees, page, go } = await open('data');
-      await kv.set('greeting', 'old');
+      await kv.set('greeting', old);
       await go('data//greeting');
-      await fill(/^Value/, 'new');
+      await fill(/^Value/, text);
       await page.route('**/apply', (route) => route.fetch().then(() => route.abort()), { times: 1 });
       await press('Save');
       await sees('It may have taken effect');
@@ -248,6 +251,16 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
     await fill(/^Value/, 'bob');
     await press('Save');
     await expect.poll(() => kv.get('session')).toMatchObject({ value: 'bob', lease: expect.any(String) });
+  });
+
+  it('a number that someone else has written is not taken for the same digits as text', async () => {
+    const { kv, go, fill, press, page } = await open('data');
+    await kv.set('limit', 'none');
+    await go('data//limit');
+    await fill(/^Value/, '5');
+    await kv.set('limit', 5);
+    await press('Save');
+    expect(await page.getByRole('alert').textContent()).toMatch(/^Someone has changed this key/);
   });
 
   it('a key that has ended while it was open is not said to have been changed', async () => {

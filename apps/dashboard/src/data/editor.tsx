@@ -6,7 +6,7 @@ import { numberIn } from '../jobs/form.js';
 import { Failure } from '../parts.js';
 import { Refusal, RunDialog } from '../running.js';
 import { useTimeLeft } from './expiry.js';
-import { type Draft, draftOf, labels, wireValueOf } from './forms.js';
+import { type Draft, draftOf, isValueOf, labels, wireValueOf } from './forms.js';
 import { compareAndSet, type Entry, useQuery } from './map.js';
 
 interface EditorProps {
@@ -40,7 +40,7 @@ async function conflictOf({ key, version }: Entry, draft: Draft | null): Promise
   const read = await post<{ value: Entry | null }>('read', { query: queryOf(key) }).catch(() => undefined);
   const current = read?.value;
   // That may be the user's own write, whose answer was lost.
-  if (current && draft && draftOf(current).text === draft.text) {
+  if (current && draft && isValueOf(current, draft)) {
     return new Refusal(`${key} has this value already. Nothing was written.`);
   }
   if (current === null && version > 0) {

@@ -38,6 +38,12 @@ export function draftOf({ value, encoding }: Pick<Entry, 'value' | 'encoding'>):
   return (typeof parsed === 'string' ? asText('text', parsed) : undefined) ?? { form: 'json', text };
 }
 
+/** Whether saving the draft would store the entry's value, however its JSON is laid out. */
+export function isValueOf(entry: Entry, draft: Draft): boolean {
+  const { json, ...encoding } = wireValueOf(draft);
+  return JSON.stringify(draftOf({ value: JSON.parse(json), ...encoding })) === JSON.stringify(draftOf(entry));
+}
+
 /** The JSON of the value in a command, and its encoding. Throws if the draft is not of its form. */
 export function wireValueOf(draft: Draft): { readonly json: string; readonly encoding?: 'base64' } {
   if (draft.form === 'text') return { json: JSON.stringify(withReturns(draft)) };
