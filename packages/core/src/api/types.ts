@@ -368,7 +368,7 @@ export interface NewMember {
 /** The change is committed; `index` is that of the configuration now in effect. */
 export interface MembershipResult {
   readonly index: number;
-  /** Set by `replaceNode` if the member was reset, and has not been started with empty storage yet. */
+  /** Set by `replaceNode` if the member was reset, and has not been reached with empty storage yet. */
   readonly pending?: true;
 }
 

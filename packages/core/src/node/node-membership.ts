@@ -74,7 +74,8 @@ export abstract class ManagingNode extends ReportingNode {
   /**
    * Replaces a member's storage after a lost disk. One change demotes it and allows a node with empty storage to start
    * under its id, at `address` and `port` if given. Resolves when that node has caught up and, below `maxVoters`, votes again.
-   * If it is not reached within `reachTimeoutMs`, resolves with `pending: true`: start it then, and it catches up.
+   * If it is not reached within `reachTimeoutMs`, resolves with `pending: true`: start it then, and it catches up. For a
+   * member that is to stay a learner, resolves as soon as the reset is committed.
    */
   async replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
     const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };

@@ -103,7 +103,9 @@ export class Membership {
     }
     await this.checkAddress(id, place);
     const reset = await this.change(planReset(id, place), timeoutMs, options);
-    const willVote = memberOf(replica.configuration, id)?.promote === true && options?.dryRun !== true;
+    if (options?.dryRun === true) return reset;
+    this.parts.newMembers.forgetData(id);
+    const willVote = memberOf(replica.configuration, id)?.promote === true;
     return willVote ? this.untilVoter(id, timeoutMs, options) : reset;
   }
 

@@ -12,7 +12,7 @@ export interface NewMembersParts extends NodeContext {
   peers(): {
     readonly probes: Pick<Probes, 'of' | 'ask'>;
     readonly members: Pick<AddressBook, 'dialled'>;
-    readonly foreignMembers: { has(id: string): boolean };
+    readonly foreignMembers: { has(id: string): boolean; delete(id: string): void };
     hasIncarnationMismatch(id: string): boolean;
   };
 }
@@ -52,6 +52,11 @@ export class NewMembers {
     throw new RaftError('RAFT_INVALID_PEER', `member '${holder.id}' runs at ${where}, so nothing was changed: ${next}`);
   }
 
+  /** The member was reset, so the data that an earlier node had under its id say nothing about the next one. */
+  forgetData(id: string): void {
+    this.parts.peers().foreignMembers.delete(id);
+  }
+
   /** Whether an operator must act: the node is unreachable, or belongs to another cluster. */
   isStuck(id: string): boolean {
     return !this.isReached(id) || this.isForeign(this.parts.peers().probes.of(id));
@@ -63,11 +68,13 @@ export class NewMembers {
     const lag = replica.log.lastIndex - (replica.leadership?.progress.get(id)?.match ?? 0);
     const member = memberOf(replica.configuration, id);
     const probe = peers().probes.of(id);
-    const reached = this.isReached(id);
+    const isForeign = peers().foreignMembers.has(id) || this.isForeign(probe);
+    // A node of another cluster has answered, even if it has stopped since.
+    const reached = isForeign || this.isReached(id);
     let message = `node '${id}' is a learner, ${lag} entries behind; ${next}`;
     if (member === undefined) {
       message = `node '${id}' was removed from the cluster before it had caught up: check that it is running and reachable, and add it again`;
-    } else if (peers().foreignMembers.has(id) || this.isForeign(probe)) {
+    } else if (isForeign) {
       const undo = `check its address. To leave it in that cluster, run removeNode('${id}') here. If it is the only voter there, it may have stopped: then start it again`;
       message = `node '${id}' has the data of another cluster: ${undo}. To give up those data, first ${backupAdvice('it')}, then stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
     } else if (!reached) {

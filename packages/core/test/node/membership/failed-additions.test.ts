@@ -46,3 +46,23 @@ it('replaceNode resolves if the node is started only afterwards, as the advice s
   await cluster.start('c');
   await until(() => cluster.node('a').configuration().configuration.voters.includes('c'));
 });
+
+it('replaceNode rejects if a node of another cluster answers, and resolves once that is gone', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  const leader = cluster.node('a');
+  await leader.transferLeadership('a');
+  await cluster.node('c').stop({ graceful: false });
+  cluster.storages.delete('c');
+  await using elsewhere = await TestCluster.start(['c']);
+  await elsewhere.node('c').apply({ add: 7 });
+  await elsewhere.node('c').stop();
+  const outcome = leader.replaceNode('c').catch((error) => error);
+  await after(500);
+  const foreign = await cluster.start('c', { peers: [addressOf('c')], storage: elsewhere.storages.get('c') });
+  await expect(foreign.closed).rejects.toThrow('another cluster');
+  expect(await outcome).toMatchObject({
+    code: 'RAFT_CATCH_UP_TIMEOUT',
+    message: expect.stringContaining('has the data of another cluster'),
+  });
+  expect(await leader.replaceNode('c')).toMatchObject({ pending: true });
+});
