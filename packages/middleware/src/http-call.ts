@@ -32,13 +32,12 @@ export class HttpCall {
   #incoming: IncomingMessage | undefined;
   #reject: (reason: unknown) => void = () => {};
 
-  /**
-   * Starts the request once the event loop has polled the network. An idle connection that its server has closed is then
-   * out of the pool, and cannot leave a write in doubt.
-   */
-  static start(url: URL, options: HttpCallOptions): Promise<HttpCall> {
+  /** Starts the request once the event loop has polled the network, so that it takes no connection whose server has closed it. */
+  static async start(url: URL, options: HttpCallOptions): Promise<HttpCall> {
     // The first immediate may run before the next poll.
-    return new Promise((polled) => setImmediate(setImmediate, polled)).then(() => new HttpCall(url, options));
+    await new Promise((polled) => setImmediate(setImmediate, polled));
+    dropEndedSockets(options.agent);
+    return new HttpCall(url, options);
   }
 
   private constructor(url: URL, { agent, method, headers, upload, signal, timeoutMs }: HttpCallOptions) {
@@ -85,11 +84,7 @@ export class HttpCall {
   }
 
   #watchConnecting(socket: Socket, isSecure: boolean): void {
-    if (!this.#outgoing.reusedSocket) {
-      readOnAfterFailedWrite(socket);
-      // The agent would offer it until it is closed on this side too.
-      socket.once('end', () => socket.destroy().emit('agentRemove'));
-    }
+    if (!this.#outgoing.reusedSocket) readOnAfterFailedWrite(socket);
     if (!socket.connecting) {
       this.wasConnected = !socket.destroyed;
       return;
@@ -125,6 +120,13 @@ export class HttpCall {
       clearTimeout(timer);
       socket.off('data', onData);
     });
+  }
+}
+
+/** An agent offers an idle socket until its `close` event, which comes some turns of the event loop after its end. */
+function dropEndedSockets({ freeSockets }: Agent): void {
+  for (const sockets of Object.values(freeSockets)) {
+    for (const socket of sockets?.filter(({ readable }) => !readable) ?? []) socket.destroy().emit('agentRemove');
   }
 }
 
