@@ -3,7 +3,6 @@ import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';
 import { backupAdvice } from '../../util/advice.js';
-import type { AddressBook } from '../bootstrap/address-book.js';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probe, Probes } from '../identity/probes.js';
@@ -11,7 +10,7 @@ import type { Probe, Probes } from '../identity/probes.js';
 export interface NewMembersParts extends NodeContext {
   peers(): {
     readonly probes: Pick<Probes, 'of' | 'ask'>;
-    readonly members: Pick<AddressBook, 'dialled'>;
+    readonly members: { dialled(id: string): Pick<PeerAddress, 'address' | 'port'> | null };
     readonly foreignMembers: { has(id: string): boolean; delete(id: string): void };
     hasIncarnationMismatch(id: string): boolean;
   };
