@@ -29,6 +29,7 @@ const titleOf = ({ label, subject }: Change): string => `${label} ${subject}`;
 /** The changes of the map that a page offers. They belong to the page, because a change may remove its own row. */
 export function useChanges(): Changes {
   const session = useSession();
+  const { hasJustBegun, isReloading } = session.actions;
   const running = useRunning();
   const [asked, setAsked] = useState<Change | null>(null);
   const button: Changes['button'] = (change, onClick) => (
@@ -36,7 +37,7 @@ export function useChanges(): Changes {
       class={change.warning && 'danger'}
       aria-label={titleOf(change)}
       blocked={whyNotWrite(session, change.writes)}
-      waits={change.warning === undefined && (running.title !== null || session.actions.hasJustBegun)}
+      waits={change.warning === undefined && (running.title !== null || hasJustBegun || isReloading)}
       onClick={() => {
         onClick?.();
         if (change.warning === undefined) void running.perform(titleOf(change), change.run);

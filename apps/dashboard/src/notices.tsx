@@ -13,8 +13,12 @@ export interface Actions {
   readonly revision: number;
   /** An action has only just begun, so a click is taken for the second half of a double click. */
   readonly hasJustBegun: boolean;
+  /** The page still shows the map as it was before the last action, with buttons that may be outdated. */
+  readonly isReloading: boolean;
   began(): void;
   ended(notice: Notice | null): void;
+  /** Call it with the first read of each part of a page after an action. */
+  reloading(read: Promise<unknown>): void;
 }
 
 /** Longer than the double click of every common desktop. */
@@ -23,6 +27,7 @@ const noticeMs = 8_000;
 
 export function useActions(): Actions & { readonly notices: VNode } {
   const [revision, setRevision] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const [beginning, setBeginning] = useState<object | null>(null);
   const [result, setResult] = useState<Notice | null>(null);
   const [failures, setFailures] = useState<readonly Notice[]>([]);
@@ -37,6 +42,11 @@ export function useActions(): Actions & { readonly notices: VNode } {
   return {
     revision,
     hasJustBegun: beginning !== null,
+    isReloading: reloads > 0,
+    reloading(read) {
+      setReloads((last) => last + 1);
+      void Promise.allSettled([read]).then(() => setReloads((last) => last - 1));
+    },
     began: () => setBeginning({}),
     ended(notice) {
       setRevision((last) => last + 1);

@@ -170,6 +170,23 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
       await sees('greeting has this value already');
     });
 
+    it('the button of a job that was retried waits until the list is current', async () => {
+      const { kv, button, notice, page } = await open('queues/mails/dead/');
+      await withDeadJobs(kv, 1);
+      await button(/^Retry job/).waitFor();
+      const heldBack = [];
+      await page.route('**/read*', (route) => void heldBack.push(route));
+      await button(/^Retry job/).click();
+      await notice.waitFor();
+      // Longer than the wait after every click.
+      await page.waitForTimeout(1_500);
+      expect(await button(/^Retry job/).getAttribute('aria-disabled')).toBe('true');
+      await page.unroute('**/read*');
+      await Promise.allSettled(heldBack.map((route) => route.continue()));
+      await button(/^Retry job/).waitFor({ state: 'detached' });
+      await button('Pause queue mails').click({ trial: true });
+    });
+
     it("a row's button shows that it works", async () => {
       const { kv, press, button, slowLink } = await open('queues');
       await queue(kv, 'mails').push(1);

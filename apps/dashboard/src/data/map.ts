@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks';
 import { post } from '../api.js';
 import { useSession } from '../context.js';
 import { type Polled, usePoll } from '../use-poll.js';
@@ -24,7 +25,14 @@ export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, r
   const { hasQuorum } = view;
   const consistency = hasQuorum ? 'linearizable' : 'local';
   const read: Read = async (query) => (await post<{ value: never }>('read?timeout=3s', { query, consistency })).value;
-  return usePoll(() => load(read), 3_000, subject, `${revision} ${actions.revision} ${hasQuorum}`);
+  const loadedAfter = useRef(actions.revision);
+  const reload = (): Promise<T> => {
+    const loading = load(read);
+    if (loadedAfter.current !== actions.revision) actions.reloading(loading);
+    loadedAfter.current = actions.revision;
+    return loading;
+  };
+  return usePoll(reload, 3_000, subject, `${revision} ${actions.revision} ${hasQuorum}`);
 }
 
 /** Repeats a query. `more` gives fields that differ in each request. */
