@@ -257,3 +257,6 @@ const lanes: Readonly<Record<MessageType, Lane>> = {
 export function laneOf(message: Message): Lane {
   return lanes[message.type];
 }
+
+/** Room reserved in a message for everything but its payload, such as per-entry fields. */
+export const messageOverheadBytes = 64 * 1024;

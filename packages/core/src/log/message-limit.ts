@@ -1,9 +1,3 @@
-/**
- * Room reserved in a message for everything but its payload, such as per-entry fields.
- * @internal
- */
-export const messageOverheadBytes = 64 * 1024;
-
 /** The smallest message size limit among the members. */
 export interface MessageLimit {
   /** Infinity when there is none. */

@@ -1,6 +1,6 @@
 import type { HealthProbe } from '../api/health.js';
 import type { NodeState, StopOptions } from '../api/types.js';
-import { RaftError, TimeoutError } from '../contracts/errors.js';
+import { RaftError, stoppedDuringStart, TimeoutError } from '../contracts/errors.js';
 import { silentLogger } from '../contracts/logger.js';
 import { openStorage } from '../disk/open-storage.js';
 import { ignoringFailure, releaseAll } from '../util/release.js';
@@ -22,11 +22,6 @@ import { MachineCalls } from './telemetry/machine-calls.js';
 const transportStartMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
-
-/** @internal */
-export function stoppedDuringStart(nodeId: string): RaftError {
-  return new RaftError('RAFT_STOPPED', `node ${nodeId} was stopped during its start`);
-}
 
 /** Starts and stops a node: opens and closes its components, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {

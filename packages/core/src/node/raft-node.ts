@@ -8,6 +8,7 @@ import type {
   SnapshotResult,
   StopOptions,
 } from '../api/types.js';
+import type { WatchBatch, WatchOptions } from '../api/watch.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
 import { plainCopy } from '../contracts/plain-copy.js';
@@ -28,7 +29,7 @@ import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../off
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
 import { invalidArgument } from '../util/invalid-argument.js';
 import { having } from '../util/optional-methods.js';
-import type { NodeCode } from './config/machine-code.js';
+import type { NodeCode } from './config/node-code.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { sharesMemory } from './encoding/codecs.js';
 import type { LeadershipTask } from './leadership/tasks.js';
@@ -41,7 +42,7 @@ import { makeParts, type NodeParts } from './node-parts.js';
 import { IndexCall } from './reads/read-index.js';
 import { checkIndex, isConsistency, readSettingsOf } from './reads/read-options.js';
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
-import { type WatchBatch, type WatchOptions, watchState } from './reads/watch.js';
+import { watchState } from './reads/watch.js';
 import type { Holdings } from './runtime/holdings.js';
 import type { Runtime } from './runtime/runtime.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';

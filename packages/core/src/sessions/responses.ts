@@ -1,8 +1,9 @@
 import type { ApplyResult } from '../api/types.js';
 import { RaftError, type RaftErrorCode, type RaftErrorJson } from '../contracts/errors.js';
+import type { ResultLoss } from '../contracts/result-codec.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { SessionRequest } from '../log/session-entry.js';
-import { applyResultOf, type ResultLoss } from './result-text.js';
+import { applyResultOf } from './result-text.js';
 import type { Outcome } from './session.js';
 import type { DeduplicationResult } from './session-table.js';
 

@@ -1,13 +1,15 @@
 import { crc32 } from 'node:zlib';
 import { EntryType, type LogEntry } from '../contracts/entry-block.js';
 import { CommandRejected } from '../contracts/errors.js';
+import type { ResultCodec } from '../contracts/result-codec.js';
 import type { StateMachine } from '../contracts/state-machine.js';
 import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
+import { withJsonReason } from '../util/machine-failures.js';
 import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
-import { commandRejected, Rejection, withJsonReason } from './rejection.js';
-import { type ResultCodec, resultToText } from './result-text.js';
+import { commandRejected, Rejection } from './rejection.js';
+import { resultToText } from './result-text.js';
 import type { Outcome } from './session.js';
 import { type DeduplicationResult, SessionTable } from './session-table.js';
 

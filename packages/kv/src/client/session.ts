@@ -1,11 +1,8 @@
-import { type ApplyOptions, type ApplyResult, type ClientSession, RaftError } from '@raft/core';
+import { type ApplyOptions, type ApplyResult, type CommandSession, RaftError } from '@raft/core';
 import type { KvCommand, KvResult } from '../types.js';
 
 type Result = ApplyResult<KvResult>;
-/** `apply` also takes the result of `encode`, which its public signature leaves out. */
-type Session = Omit<ClientSession<KvCommand, KvResult>, 'apply'> & {
-  apply(command: KvCommand, options?: ApplyOptions, encoded?: unknown): Promise<Result>;
-};
+type Session = CommandSession<KvCommand, KvResult>;
 
 /** The session shared by all clients of a member. An expired session is replaced without reordering commands. */
 export class SharedSession {
@@ -30,8 +27,7 @@ export class SharedSession {
     const place = this.#calls++;
     return new Promise((resolve, reject) => {
       this.#session ??= this.#open();
-      // The command may be sent later, or twice, and the caller may change its objects meanwhile. A wrapper of a session
-      // may lack `encode`.
+      // The command may be sent later, or twice, and the caller may change its objects meanwhile.
       const encoded = this.#session.encode?.(command);
       const start = (mayRepeat: boolean): void => {
         if (this.#waiting !== null && options?.urgent !== true) {

@@ -2,7 +2,6 @@
  * The operations that a member serves in two forms: as a route of the admin API, and as a `call` message of the client
  * protocol. A row's name is that of the message, and of the method of `RaftNode` that handles it.
  */
-import type { RaftNode } from '@raft/core';
 
 export interface AdminOperation {
   /** The HTTP route, which also names the operation in the audit log. A `GET` changes nothing, so it can be repeated. */
@@ -81,7 +80,7 @@ export function knownOptions(name: OperationName, given: object): object {
 
 /** The handler of an operation. The method validates its arguments. */
 export async function callMethod(
-  node: Pick<RaftNode, MethodName>,
+  node: Record<MethodName, (...args: never[]) => unknown>,
   name: MethodName,
   args: readonly unknown[],
   options: object,

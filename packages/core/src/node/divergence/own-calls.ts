@@ -22,17 +22,3 @@ export interface CallOutcome extends OwnCall {
 export function describeCall({ kind, type }: OwnCall): string {
   return type === undefined ? `a ${kind}` : `the ${kind} '${type}'`;
 }
-
-/**
- * Thrown for a logged command whose type this node's code does not support. The member that proposed the command
- * supports it, so rejecting it here would make the two members' states differ.
- * @internal
- */
-export class UnknownCommand extends CommandRejected {
-  constructor(
-    readonly part: string,
-    readonly type: string,
-  ) {
-    super(`unknown command '${type}'`);
-  }
-}

@@ -1,7 +1,7 @@
 import { isUint8Array } from 'node:util/types';
 import { RaftError } from '../../contracts/errors.js';
+import type { ResultCodec } from '../../contracts/result-codec.js';
 import type { Codec } from '../../contracts/state-machine.js';
-import type { ResultCodec } from '../../sessions/result-text.js';
 import { exact, findJsonLoss, type JsonLoss, type LossSearch, lenient } from '../../util/changed-by-json.js';
 import { type Holder, stringify, withoutParsing } from '../../util/json-text.js';
 import { decodeWithAttachments, hasAttachments } from './attachments.js';

@@ -1,4 +1,4 @@
-import type { ResultLoss } from '../../sessions/result-text.js';
+import type { ResultLoss } from '../../contracts/result-codec.js';
 import { exact, findJsonLoss } from '../../util/changed-by-json.js';
 import { withoutParsing } from '../../util/json-text.js';
 

@@ -1,9 +1,9 @@
 import type { RaftEvent, RaftEvents, RaftEventType } from '../../api/events.js';
+import type { Observer } from '../../api/observer.js';
 import { guardCallback } from '../../contracts/guard-callback.js';
 import type { Logger } from '../../contracts/logger.js';
 import { plainCopy } from '../../contracts/plain-copy.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import type { Observers } from './observers.js';
 
 type Listener = (event: RaftEvent) => unknown;
 
@@ -22,7 +22,7 @@ export class Emitter {
     private readonly clusterId: string,
     private readonly wallNow: () => number,
     private readonly logger: Logger,
-    private readonly observers: Pick<Observers, 'current'>,
+    private readonly observers: { readonly current: Observer | null },
   ) {}
 
   on<T extends RaftEventType>(type: T, listener: EventListener<T>, once = false): void {

@@ -1,5 +1,3 @@
-import type { Call } from './pending-calls.js';
-
 /** How often a whole queue is checked for calls that are too late. */
 export const lateCheckMs = 100;
 const maxMarginMs = 1_000;
@@ -13,7 +11,11 @@ export function neededMs(tripMs: number): number {
  * Whether a queued call has used half of its timeout, and has less than `needsMs` left. The first condition keeps a wrong
  * estimate from rejecting calls that hardly wait. `@raft/client` has the same rule for its own queues.
  */
-export function isTooLate(call: Pick<Call<never>, 'deadline' | 'timeoutMs'>, now: number, needsMs: number): boolean {
+export function isTooLate(
+  call: { readonly deadline: number; readonly timeoutMs: number },
+  now: number,
+  needsMs: number,
+): boolean {
   const leftMs = call.deadline - now;
   return leftMs < needsMs && leftMs < call.timeoutMs / 2;
 }

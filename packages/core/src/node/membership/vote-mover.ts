@@ -6,7 +6,8 @@ import { isAtLimit, newcomersOf, planMoveVote } from './changes.js';
 import { unreachedBy } from './links.js';
 import { TestEntry } from './test-entry.js';
 import type { WriteCheckParts } from './write-check.js';
-import { crowdedVoters, isSettled, type MemberFacts, neediest, votesInZoneOf } from './zones.js';
+import { crowdedVoters, votesInZoneOf } from './zone-risk.js';
+import { isSettled, type MemberFacts, neediest } from './zones.js';
 
 export interface VoteMoverParts extends WriteCheckParts, ContextWith<'peerRpc'> {
   readonly automaticChanges: Pick<AutomaticChanges, 'attempt'>;

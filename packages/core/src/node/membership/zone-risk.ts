@@ -1,7 +1,20 @@
-/** What the loss of a zone would do, in words. The console bundles this file, so it uses nothing of Node. */
-import { crowdedVoters, type MemberFacts } from './zones.js';
+/** What the loss of a zone would do. The console bundles this file, so it uses nothing of Node. */
 
-type Zones = Pick<MemberFacts, 'zoneOf'>;
+export interface Zones {
+  /** The zone that the member last stated, also while it is unreachable. */
+  zoneOf(id: string): string | undefined;
+}
+
+/** How many of `voters` are in the zone of `id`. Infinity if it has no zone, so that it is the last to get a vote. */
+export function votesInZoneOf(id: string, voters: readonly string[], zones: Zones): number {
+  const zone = zones.zoneOf(id);
+  return zone === undefined ? Infinity : voters.filter((voter) => zones.zoneOf(voter) === zone).length;
+}
+
+/** The voters of the zones that have half of the votes or more. The loss of such a zone ends the quorum. */
+export function crowdedVoters(voters: readonly string[], zones: Zones): string[] {
+  return voters.filter((id) => zones.zoneOf(id) !== undefined && 2 * votesInZoneOf(id, voters, zones) >= voters.length);
+}
 
 const crowdedZones = (voters: readonly string[], zones: Zones): (string | undefined)[] =>
   [...new Set(crowdedVoters(voters, zones).map((id) => zones.zoneOf(id)))].sort();

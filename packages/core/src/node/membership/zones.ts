@@ -1,11 +1,10 @@
 import { majority } from '../../consensus/state/quorum.js';
+import { votesInZoneOf, type Zones } from './zone-risk.js';
 
 /** What the members, this node included, have said about themselves. */
-export interface MemberFacts {
+export interface MemberFacts extends Zones {
   /** Whether the member has said anything yet. */
   isIntroduced(id: string): boolean;
-  /** The zone that the member last stated, also while it is unreachable. */
-  zoneOf(id: string): string | undefined;
   /** How long the member's process has run; 0 while it is unreachable. */
   uptimeMsOf(id: string): number;
   /** The part of that time since the member was last out of this node's reach. */
@@ -13,8 +12,6 @@ export interface MemberFacts {
   yieldsLeadership(id: string): boolean;
   isDiskLow(id: string): boolean;
 }
-
-type Zones = Pick<MemberFacts, 'zoneOf'>;
 
 const minuteMs = 60_000;
 const maxDoublings = 4;
@@ -30,12 +27,6 @@ export function isProven(id: string, facts: MemberFacts): boolean {
  */
 export function isSettled(id: string, facts: MemberFacts, doublings: number): boolean {
   return facts.steadyMsOf(id) >= minuteMs * 2 ** Math.min(doublings, maxDoublings);
-}
-
-/** How many of `voters` are in the zone of `id`. Infinity if it has no zone, so that it is the last to get a vote. */
-export function votesInZoneOf(id: string, voters: readonly string[], zones: Zones): number {
-  const zone = zones.zoneOf(id);
-  return zone === undefined ? Infinity : voters.filter((voter) => zones.zoneOf(voter) === zone).length;
 }
 
 /** The learners whose zones have the fewest of `voters`, in the given order. If none has a zone, that is all of them. */
@@ -59,10 +50,4 @@ export function bestForVacancy(
   const proven = learners.filter((id) => isProven(id, facts));
   const lacking = majority(size) - working.filter((id) => isProven(id, facts)).length;
   return neediest(lacking > 0 && proven.length >= lacking ? proven : learners, working, facts);
-}
-
-/** The voters of the zones that have half of the votes or more. The loss of such a zone ends the quorum. */
-export function crowdedVoters(voters: readonly string[], zones: Zones): string[] {
-  const mayFail = voters.length - majority(voters.length);
-  return voters.filter((id) => zones.zoneOf(id) !== undefined && votesInZoneOf(id, voters, zones) > mayFail);
 }

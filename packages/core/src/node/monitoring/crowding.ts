@@ -1,5 +1,6 @@
 import type { Replica } from '../../consensus/replica.js';
-import { crowdedVoters, type MemberFacts } from '../membership/zones.js';
+import { crowdedVoters } from '../membership/zone-risk.js';
+import type { MemberFacts } from '../membership/zones.js';
 
 const lastingMs = 60_000;
 

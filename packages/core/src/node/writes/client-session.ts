@@ -2,10 +2,10 @@ import type { ApplyOptions, ApplyResult } from '../../api/types.js';
 import type { Random } from '../../contracts/clock.js';
 import { isIndeterminate, RaftError } from '../../contracts/errors.js';
 import { sequenceLimit } from '../../log/session-entry.js';
+import { SequenceWindow } from '../../util/sequence-window.js';
 import { memoryIsShort, neverProposed, overloaded } from '../loop/error-factories.js';
 import { timeoutOf } from '../loop/pending-calls.js';
 import { EncodedCommand } from './commands.js';
-import { SequenceWindow } from './sequence-window.js';
 import { checkedId, type SessionCalls } from './session-proposer.js';
 
 export interface SessionOptions {

@@ -1,6 +1,6 @@
 import { silentLogger } from '../../../src/index.js';
 import { MachineRunner } from '../../../src/node/apply/machine-runner.js';
-import { NodeCode } from '../../../src/node/config/machine-code.js';
+import { NodeCode } from '../../../src/node/config/node-code.js';
 import { MachineCalls } from '../../../src/node/telemetry/machine-calls.js';
 import { clock } from './clock.js';
 
