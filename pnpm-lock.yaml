@@ -154,6 +154,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../../packages/admin-http
+      '@raft/base':
+        specifier: workspace:*
+        version: link:../../packages/base
       '@raft/cli':
         specifier: workspace:*
         version: link:../../packages/cli
@@ -233,6 +236,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../../packages/admin-http
+      '@raft/base':
+        specifier: workspace:*
+        version: link:../../packages/base
       '@raft/coordination':
         specifier: workspace:*
         version: link:../../packages/coordination
@@ -275,6 +281,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../../packages/admin-http
+      '@raft/base':
+        specifier: workspace:*
+        version: link:../../packages/base
       '@raft/cli':
         specifier: workspace:*
         version: link:../../packages/cli
@@ -422,6 +431,10 @@ importers:
         version: 5.0.6
 
   packages/adapters:
+    dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       '@keyv/test-suite':
         specifier: ^2.1.2
@@ -465,6 +478,9 @@ importers:
 
   packages/admin-http:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/client-server':
         specifier: workspace:~
         version: link:../client-server
@@ -503,6 +519,12 @@ importers:
         specifier: ^4.6.0
         version: 4.6.7
 
+  packages/base:
+    devDependencies:
+      fast-check:
+        specifier: ^4.10.2
+        version: 4.10.2
+
   packages/cli:
     dependencies:
       '@exodus/bytes':
@@ -523,6 +545,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:~
         version: link:../admin-http
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/client':
         specifier: workspace:~
         version: link:../client
@@ -608,6 +633,9 @@ importers:
 
   packages/client:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/wire':
         specifier: workspace:~
         version: link:../wire
@@ -633,6 +661,9 @@ importers:
 
   packages/client-server:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/core':
         specifier: workspace:~
         version: link:../core
@@ -649,6 +680,9 @@ importers:
       '@exodus/bytes':
         specifier: ^1.16.0
         version: 1.16.0
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/core':
         specifier: workspace:~
         version: link:../core
@@ -743,6 +777,9 @@ importers:
       '@opentelemetry/api':
         specifier: ~1.9.0
         version: 1.9.1
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/core':
         specifier: workspace:~
         version: link:../core
@@ -761,6 +798,10 @@ importers:
         version: 4.6.0
 
   packages/core:
+    dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       fast-check:
         specifier: ^4.10.2
@@ -768,6 +809,9 @@ importers:
 
   packages/discovery-consul:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       consul:
         specifier: ^2.0.1
         version: 2.0.1
@@ -787,6 +831,9 @@ importers:
 
   packages/discovery-dns:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       dns-packet:
         specifier: ^5.6.1
         version: 5.6.1
@@ -806,6 +853,9 @@ importers:
 
   packages/discovery-etcd:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       etcd3:
         specifier: ^1.1.2
         version: 1.1.2
@@ -828,6 +878,9 @@ importers:
       '@kubernetes/client-node':
         specifier: ^1.4.0
         version: 1.4.0(bare-buffer@3.7.4)(supports-color@8.1.1)
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -841,6 +894,9 @@ importers:
 
   packages/etcd-api:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/security':
         specifier: workspace:^
         version: link:../security
@@ -872,6 +928,9 @@ importers:
 
   packages/kv:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/core':
         specifier: workspace:~
         version: link:../core
@@ -881,6 +940,10 @@ importers:
         version: 4.10.2
 
   packages/middleware:
+    dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       '@fastify/compress':
         specifier: ^9.2.1
@@ -962,6 +1025,10 @@ importers:
         version: 7.8.2
 
   packages/nestjs:
+    dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       '@nestjs/common':
         specifier: ^11.2.0
@@ -1008,6 +1075,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:~
         version: link:../admin-http
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/client':
         specifier: workspace:~
         version: link:../client
@@ -1130,6 +1200,9 @@ importers:
       '@exodus/bytes':
         specifier: ^1.16.0
         version: 1.16.0
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       node-forge:
         specifier: ^1.4.0
         version: 1.4.5
@@ -1158,6 +1231,9 @@ importers:
 
   packages/state-machine:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@standard-schema/spec':
         specifier: ^1.1.0
         version: 1.1.0
@@ -1183,6 +1259,9 @@ importers:
 
   packages/storage-level:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       classic-level:
         specifier: ^3.0.0
         version: 3.0.0
@@ -1252,6 +1331,9 @@ importers:
 
   packages/storage-sqlite:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       fs-native-extensions:
         specifier: 1.5.1
         version: 1.5.1(bare-url@2.7.0)
@@ -1276,6 +1358,10 @@ importers:
         version: 6.0.1
 
   packages/testing:
+    dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -1289,6 +1375,9 @@ importers:
       '@grpc/grpc-js':
         specifier: 1.14.7
         version: 1.14.7
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/wire':
         specifier: workspace:^
         version: link:../wire
@@ -1321,6 +1410,9 @@ importers:
         specifier: workspace:^
         version: link:../wire
     devDependencies:
+      '@raft/base':
+        specifier: workspace:*
+        version: link:../base
       '@raft/core':
         specifier: workspace:*
         version: link:../core
@@ -1339,6 +1431,9 @@ importers:
 
   packages/wire:
     dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
       '@raft/resilience':
         specifier: workspace:^
         version: link:../resilience
@@ -1379,6 +1474,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../packages/admin-http
+      '@raft/base':
+        specifier: workspace:*
+        version: link:../packages/base
       '@raft/cli':
         specifier: workspace:*
         version: link:../packages/cli

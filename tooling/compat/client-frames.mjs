@@ -76,7 +76,7 @@ export async function converse(remote) {
  * @returns {Promise<ClientFrames>}
  */
 export async function writeClientFrames(checkout, load) {
-  const { clientProtocol, encodeValue } = await load('wire/client/index');
+  const { clientProtocol, encodeValue } = await load('base/client-protocol');
   const { connect } = await load('client/index');
   /** @type {ClientFrames['frames']} */
   const frames = [];

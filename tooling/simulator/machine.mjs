@@ -21,7 +21,7 @@ export class Machine {
   digest = this.map.digest.bind(this.map);
   /** Its entry is reported by `onClock`, which follows. */
   onVersionChange = this.map.onVersionChange.bind(this.map);
-  /** @type {import('@raft/core/internal').MachineHooks} */
+  /** @type {import('@raft/base/helpers').MachineHooks} */
   raftHooks = {
     leastVersion: this.map.raftHooks.leastVersion ?? 1,
     onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)),

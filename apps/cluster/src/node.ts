@@ -7,9 +7,9 @@
  * gracefully, and it also stops when its parent process ends.
  */
 
+import { isLoopbackHost } from '@raft/base/helpers';
 import { type NodeProgram, runNodeProcess } from '@raft/cli';
 import { boundedLogger, RaftError } from '@raft/core';
-import { isLoopbackHost } from '@raft/core/extensions';
 import { rejectForeignHosts, toExpress } from '@raft/middleware';
 import { Router } from 'express';
 import { httpConfigOf, urlOf } from './config.js';

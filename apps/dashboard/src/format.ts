@@ -1,4 +1,4 @@
-export { sizeText as bytes } from '@raft/core/internal';
+export { sizeText as bytes } from '@raft/base/helpers';
 
 export const unknown = '–';
 

@@ -1,5 +1,5 @@
-import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { RaftError } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import { failureWarning, type WarnedWrite } from './failure-warning.js';
 import { expiryOf, Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 

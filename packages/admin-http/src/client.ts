@@ -1,3 +1,4 @@
+import { adminOperations, encodeValue, type MethodName } from '@raft/base/client-protocol';
 import type {
   ApplyResult,
   BackupOptions,
@@ -14,7 +15,6 @@ import type {
   Stats,
   TransferResult,
 } from '@raft/core';
-import { adminOperations, encodeValue, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';
 import { type AdminClientOptions, Requests } from './requests.js';
 

@@ -1,5 +1,5 @@
 /** Derives the HTTP form of an operation from its row in `adminOperations`. */
-import { adminOperations, callMethod, knownOptions, type MethodName } from '@raft/wire/client';
+import { adminOperations, callMethod, knownOptions, type MethodName } from '@raft/base/client-protocol';
 import * as z from 'zod';
 import { type Route, route } from './route.js';
 

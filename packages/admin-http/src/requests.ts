@@ -1,6 +1,5 @@
+import { reduceError, viaProxy, withoutCredentials } from '@raft/base/helpers';
 import { type ClusterInfo, RaftError, type RaftEvent } from '@raft/core';
-import { viaProxy } from '@raft/core/extensions';
-import { reduceError, withoutCredentials } from '@raft/core/internal';
 import type { ProblemDocument } from '@raft/middleware';
 import { readEvents } from './http/read-events.js';
 import {

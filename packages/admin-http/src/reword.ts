@@ -1,5 +1,5 @@
+import { guardCallback, quotesApplication } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { guardCallback, quotesApplication } from '@raft/core/internal';
 import type { AdminApiOptions } from './options.js';
 
 /** A `reword` with this mark is not given an application's text. Any other is, because it may remove secrets. */

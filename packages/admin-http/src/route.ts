@@ -1,6 +1,6 @@
-import type { Pacer } from '@raft/core/internal';
+import { type AdminOperation, accessTo, type OperationRoute } from '@raft/base/client-protocol';
+import type { Pacer } from '@raft/base/helpers';
 import type { PlainRequest } from '@raft/middleware/internal';
-import { type AdminOperation, accessTo, type OperationRoute } from '@raft/wire/client';
 import type { z } from 'zod';
 import type { Identities } from './access/identify.js';
 import type { StateCalls } from './access/state-calls.js';

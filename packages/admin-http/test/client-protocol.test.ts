@@ -1,8 +1,8 @@
 /** What the node does for each message of the client protocol: roles, options, flow control and limits. */
 
 import { once } from 'node:events';
+import { releaseNumber } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { releaseNumber } from '@raft/core/internal';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';

@@ -2,11 +2,11 @@
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { clientProtocol, encodeBinaryFrame } from '@raft/base/client-protocol';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { bytePrefixRange, changeAccess, newUserToken } from '@raft/kv/access';
 import { accessControl, tokenAuthenticator } from '@raft/security';
-import { clientProtocol, encodeBinaryFrame } from '@raft/wire/client';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { adminApi, adminServer } from '../src/index.js';

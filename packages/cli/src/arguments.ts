@@ -1,5 +1,5 @@
+import { parseDuration } from '@raft/base/helpers';
 import { parseSize } from '@raft/config/words';
-import { parseDuration } from '@raft/core/internal';
 import { InvalidArgumentError } from 'commander';
 
 /** A duration such as `500ms`, `10s`, `1m` or `2h`, in milliseconds. A bare number is seconds. */

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
+import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { decryptBackup, type EncryptionKey } from '@raft/security';
 import { parseEncryptionKey } from '@raft/security/internal';
 import { type Command, Option } from 'commander';

@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { invalidArgument, reduceError, viaProxy } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { viaProxy } from '@raft/core/extensions';
-import { invalidArgument, reduceError } from '@raft/core/internal';
 import { etcdClient } from '@raft/discovery-etcd/internal';
 import type { Etcd3, IKeyValue, IOptions } from 'etcd3';
 import type { Io } from './io.js';

@@ -1,8 +1,9 @@
 import { constants, existsSync } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { invalidArgument } from '@raft/base/helpers';
 import type { ConfiguredStorage } from '@raft/config';
-import { invalidArgument, otherOwnerAdvice } from '@raft/core/internal';
+import { otherOwnerAdvice } from '@raft/core/internal';
 
 /** Rejects unless an embedded store can be created, or written, where its configuration puts it. */
 export async function checkStoragePlace({ path }: ConfiguredStorage): Promise<void> {

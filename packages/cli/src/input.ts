@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
+import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import type { Terminal } from './output/terminal.js';
 
 /** `/dev/stdin` cannot be opened where standard input is a socket, as it is in a child process of Node.js. */

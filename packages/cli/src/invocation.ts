@@ -1,7 +1,7 @@
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { invalidArgument } from '@raft/base/helpers';
 import type { RemoteNode } from '@raft/client';
 import type { NodeInfo } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { Connection } from './connection/connection.js';
 import type { Reached } from './connection/endpoint.js';

@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { readJson } from '@raft/middleware';
 
 export const looksLikeJson = (text: string): boolean => /^\s*[[{]/.test(text);

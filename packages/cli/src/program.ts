@@ -1,6 +1,6 @@
+import { invalidArgument, quotesApplication } from '@raft/base/helpers';
 import { forOperators } from '@raft/config/words';
 import { RaftError } from '@raft/core';
-import { invalidArgument, quotesApplication } from '@raft/core/internal';
 import { Command, CommanderError, Option } from 'commander';
 import { endpoints, milliseconds } from './arguments.js';
 import { type AddCommands, loadCommands } from './command-table.js';

@@ -1,9 +1,10 @@
 /** The store in a directory of `joinCluster`, found without a configuration file. */
 
 import { resolve } from 'node:path';
+import { invalidArgument } from '@raft/base/helpers';
 import { type ConfiguredStorage, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type Storage } from '@raft/core';
-import { invalidArgument, otherOwnerAdvice, storeTypesIn } from '@raft/core/internal';
+import { otherOwnerAdvice, storeTypesIn } from '@raft/core/internal';
 import { KvStateMachine } from '@raft/kv';
 import type { Io } from './io.js';
 import type { Terminal } from './output/terminal.js';

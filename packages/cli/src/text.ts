@@ -1,5 +1,5 @@
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 
 /** Decodes the chunks of a file that begins with `start`. Call the result without a chunk at the file's end. */
 function decoderFor(start: Uint8Array, name: string): (chunk?: Uint8Array) => string {

@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { type ExitCode, exitCodeOf } from './exit-codes.js';
 import type { Invocation } from './invocation.js';
 

@@ -1,5 +1,5 @@
+import { type ClientMessage, clientWindows, decodeBinaryFrame, isBinaryFrame } from '@raft/base/client-protocol';
 import { RaftError } from '@raft/core';
-import { type ClientMessage, clientWindows, decodeBinaryFrame, isBinaryFrame } from '@raft/wire/client';
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;

@@ -1,6 +1,6 @@
+import type { NodeStatus } from '@raft/base/client-protocol';
+import type { ByteBudget, Pacer } from '@raft/base/helpers';
 import type { Codec } from '@raft/core';
-import type { ByteBudget, Pacer } from '@raft/core/internal';
-import type { NodeStatus } from '@raft/wire/client';
 import type { AnyNode } from './contracts.js';
 import type { WatchCount } from './watches.js';
 

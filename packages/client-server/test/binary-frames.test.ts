@@ -1,8 +1,8 @@
 import { createHook } from 'node:async_hooks';
+import { encodeBinaryFrame } from '@raft/base/client-protocol';
+import { toLogForm } from '@raft/base/helpers';
 import { jsonCodec, MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import { toLogForm } from '@raft/core/internal';
 import { KvClient, KvStateMachine } from '@raft/kv';
-import { encodeBinaryFrame } from '@raft/wire/client';
 import { afterAll, expect, it, vi } from 'vitest';
 import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { localClient } from '../../client/src/carrier.ts';

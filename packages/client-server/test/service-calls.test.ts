@@ -1,7 +1,8 @@
 /** The node's methods and events through `call` messages, and what the permit learns of commands. */
+
+import { encodeBinaryFrame } from '@raft/base/client-protocol';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
-import { encodeBinaryFrame } from '@raft/wire/client';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ClientServer } from '../src/index.ts';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { adminOperations, encodeBinaryFrame } from '@raft/wire/client';
+import { adminOperations, encodeBinaryFrame } from '@raft/base/client-protocol';
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { spoilEachField, whole } from '../../../tooling/vitest/spoil.ts';
@@ -99,7 +99,7 @@ async function start(ids = ['a']) {
 }
 
 it('the tables have every message and operation', () => {
-  const source = readFileSync(new URL('../../wire/src/client/messages.ts', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../../base/src/client-protocol/messages.ts', import.meta.url), 'utf8');
   const types = source
     .split('type ClientMessage')[1]
     .split('type NodeMessage')[0]

@@ -1,4 +1,4 @@
-import { stopwatch } from '@raft/wire/client';
+import { stopwatch } from '@raft/base/helpers';
 
 const burst = 6;
 const spacingMs = 1_250;

@@ -1,4 +1,4 @@
-import { realNow, setTimer } from '@raft/wire/client';
+import { realNow, setTimer } from '@raft/base/helpers';
 
 /** The period of the timer, and how late it must be to show a block. Shorter delays are those of a busy process. */
 const periodMs = 100;

@@ -3,7 +3,7 @@
  * @internal
  * @module
  */
-import type { Codec } from '@raft/core';
+import type { Codec } from '@raft/base';
 import { Dispatcher } from './dispatcher.js';
 import type { Dial } from './link.js';
 import { type ConnectOptions, settingsOf } from './options.js';

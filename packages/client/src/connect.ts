@@ -1,5 +1,5 @@
-import type { Timer } from '@raft/core';
-import { clientNames, setTimer } from '@raft/wire/client';
+import type { Timer } from '@raft/base';
+import { clientNames, setTimer } from '@raft/base/helpers';
 import { dial } from './dial.js';
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';

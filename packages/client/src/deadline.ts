@@ -1,5 +1,5 @@
-import { systemClock } from '@raft/core';
-import { realNow } from '@raft/wire/client';
+import { systemClock } from '@raft/base';
+import { realNow } from '@raft/base/helpers';
 
 /** A test may advance its timers by exactly a timeout, and floating-point sums are not exact. */
 const roundingMs = 0.001;

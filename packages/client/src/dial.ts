@@ -1,10 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP, type LookupFunction, type Socket } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
-import { RaftError, type RaftErrorJson } from '@raft/core';
-import { agentFor, proxyFor } from '@raft/core/extensions';
-import { releaseNumber } from '@raft/core/internal';
-import { clientProtocol, type Names, releaseHeader, soon } from '@raft/wire/client';
+import { RaftError, type RaftErrorJson } from '@raft/base';
+import { clientProtocol, releaseHeader } from '@raft/base/client-protocol';
+import { agentFor, type Names, proxyFor, releaseNumber, soon } from '@raft/base/helpers';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';

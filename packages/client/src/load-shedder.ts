@@ -1,5 +1,5 @@
-import { RaftError } from '@raft/core';
-import { realNow } from '@raft/wire/client';
+import { RaftError } from '@raft/base';
+import { realNow } from '@raft/base/helpers';
 import { BlockedTime } from './blocked-time.js';
 import type { RequestChannel } from './channel.js';
 import type { Call } from './pending.js';

@@ -1,8 +1,7 @@
 import { isIPv6 } from 'node:net';
 import { isPromise } from 'node:util/types';
-import { type Codec, jsonCodec, type RaftError } from '@raft/core';
-import { isPlainOnNetwork } from '@raft/core/extensions';
-import { invalidArgument } from '@raft/core/internal';
+import { type Codec, jsonCodec, type RaftError } from '@raft/base';
+import { invalidArgument, isPlainOnNetwork } from '@raft/base/helpers';
 
 /** PEM text, not paths. */
 export interface ClientTls {

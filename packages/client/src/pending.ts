@@ -1,6 +1,5 @@
-import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
-import { defer, setTimer } from '@raft/wire/client';
+import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/base';
+import { defer, invalidArgument, setTimer } from '@raft/base/helpers';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';

@@ -1,5 +1,6 @@
-import type { ReadResult } from '@raft/core';
-import { clientWindows, type NodeStatus, realNow } from '@raft/wire/client';
+import type { ReadResult } from '@raft/base';
+import { clientWindows, type NodeStatus } from '@raft/base/client-protocol';
+import { realNow } from '@raft/base/helpers';
 import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';

@@ -1,5 +1,5 @@
-import type { RaftError } from '@raft/core';
-import { realNow } from '@raft/wire/client';
+import type { RaftError } from '@raft/base';
+import { realNow } from '@raft/base/helpers';
 
 /** An error is reused for at most this long, so that its stack trace names a recent caller. */
 const keptMs = 10;

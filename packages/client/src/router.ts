@@ -1,6 +1,6 @@
-import { RaftError, type RaftErrorCode, type Timer } from '@raft/core';
-import { isPlainOnNetwork, viaProxy } from '@raft/core/extensions';
-import { type NodeStatus, setTimer, stopwatch } from '@raft/wire/client';
+import { RaftError, type RaftErrorCode, type Timer } from '@raft/base';
+import type { NodeStatus } from '@raft/base/client-protocol';
+import { isPlainOnNetwork, setTimer, stopwatch, viaProxy } from '@raft/base/helpers';
 import { AttemptBudget } from './attempt-budget.js';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { openingNumbers } from '@raft/core/internal';
+import { openingNumbers } from '@raft/base/helpers';
 
 /** A command with an unknown outcome can be retried until this many further commands have been sent. */
 const retriableNumbers = 1_000;

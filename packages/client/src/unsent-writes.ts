@@ -1,5 +1,5 @@
-import { RaftError, type Timer } from '@raft/core';
-import { setTimer } from '@raft/wire/client';
+import { RaftError, type Timer } from '@raft/base';
+import { setTimer } from '@raft/base/helpers';
 import type { Link } from './link.js';
 
 /** The health check `overload` asks in how many seconds calls were rejected, so each second needs a report. */

@@ -1,5 +1,6 @@
-import type { WatchBatch, WatchOptions } from '@raft/core';
-import { clientWindows, stopwatch } from '@raft/wire/client';
+import type { WatchBatch, WatchOptions } from '@raft/base';
+import { clientWindows } from '@raft/base/client-protocol';
+import { stopwatch } from '@raft/base/helpers';
 import type { KeepAlive } from './keep-alive.js';
 
 type Batch = WatchBatch<unknown>;

@@ -1,5 +1,5 @@
-import type { RaftError, WatchOptions } from '@raft/core';
-import type { NodeStatus } from '@raft/wire/client';
+import type { RaftError, WatchOptions } from '@raft/base';
+import type { NodeStatus } from '@raft/base/client-protocol';
 import type { RequestChannel } from './channel.js';
 import { type SizeLimits, tooLarge } from './errors.js';
 import type { KeepAlive } from './keep-alive.js';

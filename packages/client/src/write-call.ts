@@ -1,6 +1,6 @@
-import { type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
-import { fromLogForm, isGeneratedId, openingNumbers, withoutNothingHappened } from '@raft/core/internal';
-import { encodeBytes } from '@raft/wire/client';
+import { type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/base';
+import { encodeBytes } from '@raft/base/client-protocol';
+import { fromLogForm, isGeneratedId, openingNumbers, withoutNothingHappened } from '@raft/base/helpers';
 import { Call } from './pending.js';
 import { Session } from './session.js';
 

@@ -1,4 +1,4 @@
-import { clientClock } from '@raft/wire/client';
+import { clientClock } from '@raft/base/helpers';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { localClient } from '../src/carrier.ts';
 

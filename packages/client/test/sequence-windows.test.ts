@@ -1,6 +1,6 @@
+import { SequenceWindow } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
 import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
-import { SequenceWindow } from '../../core/src/util/sequence-window.ts';
 import { Session } from '../src/session.ts';
 
 it.each([1, 2, 3])("a client numbers and acknowledges commands as a node's session does, on seed %i", (seed) => {

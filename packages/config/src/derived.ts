@@ -1,4 +1,4 @@
-import { defaultSnapshotMinBytes } from '@raft/core/internal';
+import { defaultSnapshotMinBytes } from '@raft/base/helpers';
 import { isTree, valueAt } from './path.js';
 import type { ResolvedConfig } from './schema/config.js';
 import type { Layer } from './sources/layer.js';

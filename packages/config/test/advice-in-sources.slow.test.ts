@@ -29,9 +29,9 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/apply/machine-runner.ts': ['onWake', 'decode()'],
   'core/src/node/apply/machine-errors.ts': ['X()', 'snapshot()'],
   'core/src/node/apply/instance-guard.ts': ['restore()'],
-  'core/src/node/config/machine-values.ts': ['validate()', 'onWake()'],
+  'base/src/machines/machine-values.ts': ['validate()', 'onWake()'],
   'core/src/node/monitoring/quota.ts': ['quotaUsage()'],
-  'core/src/node/config/machine-methods.ts': [
+  'base/src/machines/machine-methods.ts': [
     'nextWakeTime',
     'onWake',
     'persistThrough',
@@ -45,7 +45,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/sessions/responses.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],
   'core/src/storage/session-storage.ts': ['open()'],
-  'core/src/util/call-rules.ts': ['maxStalenessMs'],
+  'base/src/options/call-rules.ts': ['maxStalenessMs'],
   'core/src/node/config/application-version.ts': ['joinCluster'],
   'security/src/certificates/authority.ts': ['keyBits'],
   'security/src/certificates/validity.ts': ['notBefore'],

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { formatDuration, parseDuration } from '@raft/core/internal';
+import { formatDuration, parseDuration } from '@raft/base/helpers';
 import { describe, expect, it } from 'vitest';
 import { Secret, withoutCredentials } from '../src/values/secret.js';
 import { formatSize, parseSize } from '../src/values/size.js';

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
-import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { ApplyOptions, ReadOptions } from '@raft/base';
 import { type Kv, prefixOf } from './keys.js';
 import { checkKv } from './options.js';
 import { rules } from './rules.js';

@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import type { JsonValue, KvClient } from '@raft/kv';
 import { type RecipeKind, recipePrefix } from '@raft/kv/internal';
 

@@ -1,4 +1,4 @@
-import type { ApplyOptions } from '@raft/core';
+import type { ApplyOptions } from '@raft/base';
 import { isOverload, RetryDelays } from '@raft/kv/internal';
 import type { Kv } from './keys.js';
 import { Scope, sleep } from './waiting.js';

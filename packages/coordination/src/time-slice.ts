@@ -1,5 +1,5 @@
-import { type Clock, systemClock } from '@raft/core';
-import type { Holdings } from '@raft/core/internal';
+import { type Clock, systemClock } from '@raft/base';
+import type { Holdings } from '@raft/base/helpers';
 import type { Kv } from './keys.js';
 
 /** For how long a process starts handlers before it yields to the event loop. */

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
-import { Backoff, onAbort } from '@raft/core/internal';
+import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/base';
+import { Backoff, onAbort } from '@raft/base/helpers';
 import type { KvEvent, KvWatchOptions } from '@raft/kv';
 import { RetryDelays } from '@raft/kv/internal';
 import type { Kv } from './keys.js';

@@ -1,5 +1,3 @@
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
 import {
   CommandRejected,
   isFatal,
@@ -11,7 +9,9 @@ import {
   RaftError,
   type RaftErrorJson,
   raftErrorCodes,
-} from '../src/contracts/errors.js';
+} from '@raft/base';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
 
 const classifiers = { isFatal, isIndeterminate, isNoLeaderError, isNotLeaderError, isRetryable };
 const notLeader = { nodeId: 'a', leaderId: 'b', leaderAddress: 'host:7000' };

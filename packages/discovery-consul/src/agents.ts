@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
+import { agentFor } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { agentFor } from '@raft/core/extensions';
 import Consul from 'consul';
 
 interface AgentOptions {

@@ -1,5 +1,5 @@
+import { isLoopbackHost } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { isLoopbackHost } from '@raft/core/extensions';
 import type { EtcdDiscoveryOptions } from './options.js';
 
 /** Rejects credentials that would not be used, and a password that would cross the network in plain text by default. */

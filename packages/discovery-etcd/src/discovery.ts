@@ -1,6 +1,6 @@
+import { viaProxy } from '@raft/base/helpers';
 import type { DiscoveredNode, Discovery } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
-import { viaProxy } from '@raft/core/extensions';
 import { RegistrationKeeper } from '@raft/core/internal';
 import { Connection } from './connection.js';
 import { checkCredentials } from './credentials.js';

@@ -2,7 +2,7 @@
  * Makes clients of the `etcd3` library follow `proxyFor`, and reach an IP address over TLS. Its gRPC library would read
  * proxy variables by its own rules.
  */
-import { proxyFor } from '@raft/core/extensions';
+import { proxyFor } from '@raft/base/helpers';
 import { type Certificates, type PooledHost, verifyByAddress } from './tls-by-address.js';
 
 interface Options {

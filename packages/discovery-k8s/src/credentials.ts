@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { findHomeDir, KubeConfig, loadYaml } from '@kubernetes/client-node';
+import { proxyFor, viaProxy } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { proxyFor, viaProxy } from '@raft/core/extensions';
 
 interface KubeconfigFile {
   readonly users?: readonly { readonly name: string; readonly user?: { readonly tokenFile?: string } | null }[] | null;

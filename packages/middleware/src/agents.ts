@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
 import type { AgentOptions } from 'node:https';
-import { agentFor, proxyFor } from '@raft/core/extensions';
+import { agentFor, proxyFor } from '@raft/base/helpers';
 
 /** Below the five seconds after which many servers close a connection. A shorter time in the server's `Keep-Alive` counts too. */
 const idleMs = 4_000;

@@ -1,6 +1,6 @@
 import type { DynamicModule, FactoryProvider, ModuleMetadata } from '@nestjs/common';
 import { DiscoveryModule, DiscoveryService } from '@nestjs/core';
-import { checkLibrary } from '@raft/core/extensions';
+import { checkLibrary } from '@raft/base/helpers';
 import { KvClient } from '@raft/kv';
 import { Connection, type RaftModuleOptions } from './connection.js';
 import { handlersModule } from './handlers-module.js';

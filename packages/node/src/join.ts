@@ -1,10 +1,9 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
+import { clientClock, detached } from '@raft/base/helpers';
 import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
-import { detached } from '@raft/core/internal';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
-import { clientClock } from '@raft/wire/client';
 import { untilLoaded } from './host/loading.js';
 import { Membership } from './host/membership.js';
 import { rejectInMemberThread } from './host/placement.js';

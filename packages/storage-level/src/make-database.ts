@@ -1,5 +1,5 @@
+import { checkLibrary } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { checkLibrary } from '@raft/core/extensions';
 import type { LevelDatabase } from './database.js';
 import type { LevelEngineName, LevelSettings } from './options.js';
 

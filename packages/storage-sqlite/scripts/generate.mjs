@@ -8,12 +8,12 @@ import { build } from 'rolldown';
 /** @param {string} path */
 const inPackage = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
-/** The only thing that the worker uses of core's main module is `RaftError`. */
+/** The only thing that the worker uses of the main modules of base and core is `RaftError`. */
 const plainErrors = {
   name: 'plain-errors',
   /** @param {string} name */
   resolveId: (name) =>
-    name === '@raft/core' || name.endsWith('/contracts/errors.js') ? inPackage('src/thread/plain-raft-error.ts') : null,
+    /^@raft\/(base|core)$|\/contracts\/errors\.js$/.test(name) ? inPackage('src/thread/plain-raft-error.ts') : null,
 };
 
 /** The other internal exports need error classes that the worker lacks. */
@@ -30,6 +30,8 @@ export async function generate() {
     platform: 'node',
     resolve: { conditionNames: ['@raft/source', 'default'] },
     plugins: [plainErrors, storageOnly],
+    // Helpers that the worker does not use import other error classes.
+    shimMissingExports: true,
     treeshake: { moduleSideEffects: false },
     experimental: { attachDebugInfo: 'none' },
     write: false,

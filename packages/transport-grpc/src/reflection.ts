@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Server } from '@grpc/grpc-js';
+import { checkLibrary } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { checkLibrary } from '@raft/core/extensions';
 import { protoFile } from '@raft/wire/internal';
 
 /**

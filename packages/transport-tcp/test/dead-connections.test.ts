@@ -1,5 +1,5 @@
+import type { Lane } from '@raft/base/helpers';
 import type { Message } from '@raft/core';
-import type { Lane } from '@raft/core/internal';
 import { heartbeat, sampleMessages, snapshotChunk } from '@raft/testing/internal';
 import { encodeMessage } from '@raft/wire';
 import { FrameKind } from '@raft/wire/transport';

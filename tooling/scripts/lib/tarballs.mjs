@@ -6,8 +6,6 @@ import { copyPackage, packages } from './packages.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
 
-const core = '@raft/core';
-
 /**
  * Writes a tarball of each of these built packages.
  * @param {string} destination An absolute path.
@@ -37,12 +35,12 @@ export function tarballName({ folder, manifest }) {
 }
 
 /**
- * A manifest in which the core and the map are peers, so that a project has one tarball of each, and not a copy inside every other.
- * The command keeps its own map, because it is installed with the core alone.
+ * A manifest in which base, the core and the map are peers, so that a project has one tarball of each, and not a copy inside every other.
+ * The command keeps its own map, because it is installed with base and the core alone.
  * @param {Package['manifest']} manifest
  */
 export function forTarball({ name, dependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} }) {
-  const shared = name === '@raft/cli' ? [core] : [core, '@raft/kv'];
+  const shared = ['@raft/base', '@raft/core', ...(name === '@raft/cli' ? [] : ['@raft/kv'])];
   const part = (/** @type {boolean} */ isShared) =>
     Object.fromEntries(Object.entries(dependencies).filter(([one]) => shared.includes(one) === isShared));
   return { dependencies: part(false), peerDependencies: { ...part(true), ...peerDependencies }, peerDependenciesMeta };

@@ -1,6 +1,6 @@
 import { on, once } from 'node:events';
+import { decodeValue, encodeValue } from '@raft/base/client-protocol';
 import { connect } from '@raft/client';
-import { decodeValue, encodeValue } from '@raft/wire/client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { loaderOf } from '../../compat/checkout.mjs';

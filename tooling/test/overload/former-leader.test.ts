@@ -3,7 +3,7 @@ import { range } from '../../vitest/lists.ts';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { atOnce, counted, startWorld } from './world.ts';
 
-vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
+vi.mock('../../../packages/base/src/time/system-clock.ts', async (original) => ({
   ...(await original()),
   systemClock: (await import('./time.ts')).clock,
 }));

@@ -7,10 +7,10 @@ import { LedgerRun } from '../../write-path/ledger.mjs';
 import { brokenRules } from '../../write-path/ledger-rules.mjs';
 
 const time = await vi.hoisted(async () => new (await import('../../write-path/virtual-time.mjs')).VirtualTime());
-vi.mock('../../../packages/wire/src/client/timers.ts', async () =>
+vi.mock('../../../packages/base/src/time/client-timers.ts', async () =>
   (await import('./time.ts')).clientTimersOf(time.clock),
 );
-vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
+vi.mock('../../../packages/base/src/time/system-clock.ts', async (original) => ({
   ...(await original()),
   systemClock: time.clock,
 }));

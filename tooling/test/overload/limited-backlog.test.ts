@@ -8,8 +8,8 @@ import { expectBystandersServed, expectTruthful } from './expectations.ts';
 import { clock } from './time.ts';
 import { atOnce, besideMap, counted, outcomeOf, slowestMs, startWorld, steady } from './world.ts';
 
-vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
-vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
+vi.mock('../../../packages/base/src/time/client-timers.ts', async () => (await import('./time.ts')).clientTimers);
+vi.mock('../../../packages/base/src/time/system-clock.ts', async (original) => ({
   ...(await original()),
   systemClock: (await import('./time.ts')).clock,
 }));

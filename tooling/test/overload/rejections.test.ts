@@ -4,8 +4,8 @@ import { block, after as elapse } from '../../vitest/virtual-clock.ts';
 import { clock } from './time.ts';
 import { atOnce, counted, outcomeOf, startWorld, steady } from './world.ts';
 
-vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
-vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
+vi.mock('../../../packages/base/src/time/client-timers.ts', async () => (await import('./time.ts')).clientTimers);
+vi.mock('../../../packages/base/src/time/system-clock.ts', async (original) => ({
   ...(await original()),
   systemClock: (await import('./time.ts')).clock,
 }));

@@ -1,4 +1,4 @@
-import { zoneRiskOfChange } from '@raft/core/internal';
+import { zoneRiskOfChange } from '@raft/base/helpers';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useConsole } from '../context.js';

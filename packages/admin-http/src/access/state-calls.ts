@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { CommandBatch } from '@raft/base/helpers';
 import {
   type ApplyOptions,
   type ApplyResult,
@@ -8,7 +9,6 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
-import type { CommandBatch } from '@raft/core/internal';
 import type { Identities, Identity } from './identify.js';
 
 /** Notes the changes of one command. `failed` returns the error for the caller. */

@@ -1,10 +1,10 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/base/client-protocol';
+import type { ByteBudget } from '@raft/base/helpers';
+import { isTooOld, tooOldError } from '@raft/base/helpers';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
-import type { ByteBudget } from '@raft/core/internal';
-import { isTooOld, tooOldError } from '@raft/core/internal';
-import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes } from '../api.js';

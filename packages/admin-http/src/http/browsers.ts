@@ -1,5 +1,5 @@
+import { isFixedHost } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { isFixedHost } from '@raft/core/extensions';
 import { isForbiddenWrite, type PlainRequest } from '@raft/middleware/internal';
 
 export function rejectForeignPages(request: PlainRequest, allowedOrigins: readonly string[]): void {

@@ -1,5 +1,5 @@
+import { queryFailure } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { queryFailure } from '@raft/core/internal';
 import * as z from 'zod';
 import { credentialsOf } from '../http/caller.js';
 import type { AnyNode } from '../node.js';

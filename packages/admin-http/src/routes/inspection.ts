@@ -1,5 +1,6 @@
+import { releaseNumber } from '@raft/base/helpers';
 import { type LogEntry, RaftError } from '@raft/core';
-import { maxCommandBytesOf, releaseNumber } from '@raft/core/internal';
+import { maxCommandBytesOf } from '@raft/core/internal';
 import { leaderUrlOf } from '@raft/middleware/internal';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';

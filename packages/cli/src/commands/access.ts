@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { type AccessChange, type AccessView, changeAccess, readAccess } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { ExitCode } from '../exit-codes.js';

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { invalidArgument, makeDirectoryDurably } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
+import { makeDirectoryDurably } from '@raft/core/internal';
 import {
   type CertificateAndKey,
   createAuthority,

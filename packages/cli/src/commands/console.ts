@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import { nodeRequest, problemResponse } from '@raft/middleware';
 import { sendResponse } from '@raft/middleware/internal';
 import type { Command } from 'commander';

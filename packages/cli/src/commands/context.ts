@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import type { Command } from 'commander';
 import { targetOf } from '../connection/target.js';
 import { readTlsFiles } from '../connection/tls.js';

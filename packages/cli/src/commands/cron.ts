@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raft/base/helpers';
 import type { CronRun, CronSchedule, CronStatus } from '@raft/coordination';
-import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { type MapUse, withMap } from '../map.js';
 import { date, span } from '../output/times.js';

@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
 import { maxKeyBytes, writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';

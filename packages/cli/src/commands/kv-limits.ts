@@ -1,5 +1,5 @@
+import { sizeText } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { sizeText } from '@raft/core/internal';
 import { KvClient, type KvLimitChanges, type KvLimits, type KvNode, type KvUsage } from '@raft/kv';
 import { type Command, Option } from 'commander';
 import { bytes, wholeMilliseconds, wholeNumber } from '../arguments.js';

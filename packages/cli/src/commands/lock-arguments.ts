@@ -1,5 +1,5 @@
 /** Tells the options of `raft lock` from those of the command that it runs. */
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import type { Command, Option } from 'commander';
 
 const isFlag = (word: string): boolean => /^-\D/.test(word);

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { invalidArgument, parseDuration } from '@raft/base/helpers';
 import type { Held as Lock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
-import { invalidArgument, parseDuration } from '@raft/core/internal';
 import { recipePrefix } from '@raft/kv/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeStatus } from '@raft/admin-http';
+import { Backoff, invalidArgument, zoneRiskOfChange } from '@raft/base/helpers';
 import { isIndeterminate, RaftError } from '@raft/core';
-import { Backoff, invalidArgument, zoneRiskOfChange } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';

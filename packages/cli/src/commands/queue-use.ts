@@ -1,8 +1,8 @@
 /** What the subcommands of `raft queue` share. */
 
+import { invalidArgument } from '@raft/base/helpers';
 import type { Queue } from '@raft/coordination';
 import type { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import type { ExitCode } from '../exit-codes.js';
 import { type MapUse, withMap } from '../map.js';

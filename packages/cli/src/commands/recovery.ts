@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { invalidArgument } from '@raft/base/helpers';
 import type { ResolvedConfig } from '@raft/config';
 import { forOperators } from '@raft/config/words';
 import { memoryStorage, RaftNode } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { type Command, Option } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';

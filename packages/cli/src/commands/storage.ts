@@ -1,6 +1,6 @@
+import { invalidArgument } from '@raft/base/helpers';
 import { forOperators } from '@raft/config/words';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';

@@ -1,4 +1,4 @@
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import { type AccessChange, type AccessUser, newUserToken } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { Shell } from '../shell.js';

@@ -1,10 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { adminClient } from '@raft/admin-http/internal';
+import { invalidArgument, isPlainOnNetwork } from '@raft/base/helpers';
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
-import { isPlainOnNetwork } from '@raft/core/extensions';
-import { invalidArgument } from '@raft/core/internal';
 import type { Terminal } from '../output/terminal.js';
 import { directoryUrl, fetchIn } from './directory.js';
 import { hintFor, type Reached, reach } from './endpoint.js';

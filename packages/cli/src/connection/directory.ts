@@ -1,5 +1,5 @@
 import { Agent } from 'node:http';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import { agentPool } from '@raft/middleware/internal';
 import { httpFetch } from './http-fetch.js';
 import type { TargetFlags } from './target.js';

@@ -1,7 +1,7 @@
 import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { invalidArgument, isTooOld, tooOldError } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { invalidArgument, isTooOld, tooOldError } from '@raft/core/internal';
 import { prefixIn } from '../released-wording.js';
 
 const defaultPort = 8080;

@@ -1,5 +1,5 @@
+import { clientNames } from '@raft/base/helpers';
 import { agentPool } from '@raft/middleware/internal';
-import { clientNames } from '@raft/wire/client';
 import type { Io } from '../io.js';
 import { httpFetch } from './http-fetch.js';
 import type { Target } from './target.js';

@@ -1,5 +1,4 @@
-import { isPlainOnNetwork } from '@raft/core/extensions';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument, isPlainOnNetwork } from '@raft/base/helpers';
 import { endpoints } from '../arguments.js';
 import { type Context, contextNamed, readContexts } from '../contexts.js';
 import type { Io } from '../io.js';

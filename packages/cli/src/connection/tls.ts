@@ -1,4 +1,4 @@
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import type { Io } from '../io.js';
 
 /** The paths of the files for TLS to the admin API. */

@@ -1,7 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { join, posix, resolve } from 'node:path';
-import { isLoopbackHost } from '@raft/core/extensions';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument, isLoopbackHost } from '@raft/base/helpers';
 
 export interface InitOptions {
   readonly dir: string;

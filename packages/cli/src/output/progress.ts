@@ -1,4 +1,4 @@
-import { sizeText } from '@raft/core/internal';
+import { sizeText } from '@raft/base/helpers';
 import type { Io } from '../io.js';
 
 const everyMs = 100;

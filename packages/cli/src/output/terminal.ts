@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import type { Io } from '../io.js';
 
 /** Control characters, and those that reorder text or break a line. */

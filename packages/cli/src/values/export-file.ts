@@ -3,8 +3,8 @@
  * keys. A file without those two, as another program may write it, can be imported too.
  */
 
+import { invalidArgument } from '@raft/base/helpers';
 import type { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { isJsonText } from '@raft/kv/etcd';
 import { maxTtlMs } from '@raft/kv/internal';
 import { jsonArgument } from '../json-argument.js';

@@ -2,8 +2,8 @@
 
 import { isUtf8 } from 'node:buffer';
 import { stat } from 'node:fs/promises';
+import { invalidArgument } from '@raft/base/helpers';
 import type { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
 import { isJsonText, type WireValue } from '@raft/kv/etcd';
 import { chunksOf, isStandardInput, nameOfInput } from '../input.js';
 import type { Invocation } from '../invocation.js';

@@ -1,6 +1,6 @@
 /** What an import says about keys and values that are too large. */
 
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import { maxKeyBytes } from '@raft/kv/internal';
 import { keys, type MapUse } from '../map.js';
 import type { Terminal } from '../output/terminal.js';

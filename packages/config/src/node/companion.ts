@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
+import { releaseAll } from '@raft/base/helpers';
 import type { RaftNode, TlsSource } from '@raft/core';
-import { releaseAll } from '@raft/core/internal';
 import type { ResolvedConfig } from '../schema/config.js';
 
 /** The keys that a reload found changed. */

@@ -1,3 +1,4 @@
+import { plainCopy, releaseAll, stoppedDuringStart } from '@raft/base/helpers';
 import {
   type ApplyOptions,
   type ApplyResult,
@@ -8,7 +9,7 @@ import {
   type RaftTuning,
   type StopOptions,
 } from '@raft/core';
-import { failStart, plainCopy, releaseAll, stoppedDuringStart } from '@raft/core/internal';
+import { failStart } from '@raft/core/internal';
 import { withDerived } from '../derived.js';
 import type { LoadedConfig } from '../load.js';
 import type { ResolvedConfig } from '../schema/config.js';

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
+import { guardCallback, lateLoad } from '@raft/base/helpers';
 import type { Logger } from '@raft/core';
-import { guardCallback, lateLoad } from '@raft/core/internal';
 import type { LoggerOptions } from 'pino';
 import { loadPino, loadPinoPretty } from '../on-demand.cjs';
 import { isTree } from '../path.js';

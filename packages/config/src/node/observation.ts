@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import { lateLoad } from '@raft/base/helpers';
 import type { ApplyOptions } from '@raft/core';
-import { lateLoad } from '@raft/core/internal';
 import type { Instrumentation } from '@raft/observability';
 import type { CommandTraces } from '@raft/observability/internal';
 import type { ResolvedConfig } from '../schema/config.js';

@@ -1,5 +1,5 @@
+import { messageOverheadBytes } from '@raft/base/helpers';
 import type { OptionChanges, RaftTuning } from '@raft/core';
-import { messageOverheadBytes } from '@raft/core/internal';
 import type { ResolvedConfig } from '../schema/config.js';
 import { valueIn, withValues } from './changes.js';
 import { optionKeys } from './option-keys.js';

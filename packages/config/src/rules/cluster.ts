@@ -1,4 +1,4 @@
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 import { ownEntry } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import { hostIn, isUndialable, isWildcard } from '../values/address.js';

@@ -1,4 +1,4 @@
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 import { isMasked, type Secret } from '../values/secret.js';
 import { type Rule, usesTls } from './rule.js';
 

@@ -1,4 +1,4 @@
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 import type { ResolvedConfig } from '../schema/config.js';
 import { isMasked } from '../values/secret.js';
 import { type Rule, usesTls } from './rule.js';

@@ -1,4 +1,4 @@
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 import { isMasked } from '../values/secret.js';
 import { credentialRules } from './credentials.js';
 import { type Rule, usesTls } from './rule.js';

@@ -1,4 +1,4 @@
-import { messageOverheadBytes } from '@raft/core/internal';
+import { messageOverheadBytes } from '@raft/base/helpers';
 import { withDerived } from '../derived.js';
 import type { Rule } from './rule.js';
 

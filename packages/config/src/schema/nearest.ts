@@ -1,4 +1,4 @@
-import { closestMatch } from '@raft/core/internal';
+import { closestMatch } from '@raft/base/helpers';
 import { catalog, groupPaths } from './catalog.js';
 
 const known = [...groupPaths, ...catalog.flatMap(({ keys }) => keys.map(({ path }) => path))];

@@ -1,4 +1,4 @@
-import { durationPattern, formatDuration, parseDuration } from '@raft/core/internal';
+import { durationPattern, formatDuration, parseDuration } from '@raft/base/helpers';
 import * as z from 'zod';
 import { mask, Secret } from '../values/secret.js';
 import { formatSize, parseSize, sizePattern } from '../values/size.js';

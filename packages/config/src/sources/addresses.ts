@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 import { isTree, type Path, pathText, type Tree } from '../path.js';
 import type { Finding, Layer, Report } from './layer.js';
 

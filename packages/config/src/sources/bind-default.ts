@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net';
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 import { isTree, valueAt } from '../path.js';
 import { hostIn } from '../values/address.js';
 import type { Layer } from './layer.js';

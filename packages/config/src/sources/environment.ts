@@ -1,4 +1,4 @@
-import { closestMatch } from '@raft/core/internal';
+import { closestMatch } from '@raft/base/helpers';
 import { isTree, keyOf, valueAt } from '../path.js';
 import { catalogKey, keyPaths } from '../schema/catalog.js';
 import type { Environment } from './expand.js';

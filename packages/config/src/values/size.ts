@@ -1,4 +1,4 @@
-import { anyCase } from '@raft/core/internal';
+import { anyCase } from '@raft/base/helpers';
 
 const units: readonly (readonly [string, number])[] = [
   ['TiB', 2 ** 40],

@@ -1,4 +1,4 @@
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import { type CronFields, CronTicks, type KvScheduleRule } from '@raft/kv/internal';
 import { parseExpression } from './expression.js';
 import { expressionProblem, isAmbiguousZone } from './misleading.js';

@@ -1,8 +1,8 @@
 /** The transactions that claim a run and record its outcome. */
 
 import { once } from 'node:events';
-import { type ApplyOptions, RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { type ApplyOptions, RaftError } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import type { KvCondition } from '@raft/kv';
 import { withOwnValue } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';

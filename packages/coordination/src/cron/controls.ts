@@ -1,7 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
-import type { ApplyOptions, ReadOptions } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import type { ApplyOptions, ReadOptions } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import type { KvCondition, KvEntry } from '@raft/kv';
 import { kindPrefix, recipeName } from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';

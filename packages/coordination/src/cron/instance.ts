@@ -1,4 +1,4 @@
-import { RaftError, type Timer } from '@raft/core';
+import { RaftError, type Timer } from '@raft/base';
 import { RetryDelays } from '@raft/kv/internal';
 import { despiteOverload, urgent } from '../overload.js';
 import { nextEvent, Scope, sleep } from '../waiting.js';

@@ -1,4 +1,4 @@
-import { type Holdings, invalidArgument } from '@raft/core/internal';
+import { type Holdings, invalidArgument } from '@raft/base/helpers';
 import type { Setup } from './setup.js';
 
 /** For each node or connection, the complete prefixes of the schedules that it runs. */

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
 import { checkKv } from '../options.js';
 import { rules } from '../rules.js';

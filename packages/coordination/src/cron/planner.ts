@@ -1,5 +1,5 @@
-import type { RaftError, ReadOptions } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import type { RaftError, ReadOptions } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import { gapInHistory, wereMissed } from '../legacy/cron-past.js';
 import { clipped, closed, type Gap, gapAt, maxGaps, opened, toleranceMs } from './gaps.js';
 import { inFuture, overrun } from './problems.js';

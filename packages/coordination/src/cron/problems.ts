@@ -1,5 +1,5 @@
-import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { RaftError } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import { iso } from './stored.js';
 import type { CronRun } from './types.js';
 

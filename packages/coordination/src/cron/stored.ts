@@ -11,7 +11,7 @@
  * - `doubt`: exists while an instance asks whether any clock agrees with `tick`. See `gaps.ts`.
  * - `runs`, `failures`: counters.
  */
-import type { ReadOptions } from '@raft/core';
+import type { ReadOptions } from '@raft/base';
 import type { KvCondition, KvEntry, KvOperation } from '@raft/kv';
 import { Schedule } from '../calendar/schedule.js';
 import type { Kv } from '../keys.js';

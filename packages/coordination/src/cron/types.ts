@@ -1,4 +1,4 @@
-import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { ApplyOptions, ReadOptions } from '@raft/base';
 import type { JsonValue, KvOperation } from '@raft/kv';
 
 export interface CronOptions {

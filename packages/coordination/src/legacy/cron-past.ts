@@ -1,7 +1,7 @@
 /**
  * Infers the past of a schedule that an earlier release ran, since that release stores neither its expression nor gaps.
  */
-import { RaftError, type ReadOptions } from '@raft/core';
+import { RaftError, type ReadOptions } from '@raft/base';
 import type { KvEntry } from '@raft/kv';
 import type { Schedule } from '../calendar/schedule.js';
 import type { Gap } from '../cron/gaps.js';

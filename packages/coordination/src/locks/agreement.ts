@@ -3,7 +3,7 @@
  * checks that the line is empty or has a contender with the same number. A contender with a different number thus never
  * joins, not even briefly, which could mislead a third one.
  */
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/base/helpers';
 import type { KvCondition, KvEntry } from '@raft/kv';
 
 /** The steps that read what `nextProof` needs. */

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
-import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { RaftError } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
 import { checkKv, defaultTtlMs } from '../options.js';
 import { rules } from '../rules.js';

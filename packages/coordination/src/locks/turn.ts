@@ -1,6 +1,6 @@
 /** How a contender waits for its turn in a line. See `line.ts`. */
 
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import type { KvEntry, KvEvent, KvKeys } from '@raft/kv';
 import type { Kv } from '../keys.js';
 import { nextEvent } from '../waiting.js';

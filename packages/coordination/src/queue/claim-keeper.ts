@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@raft/core';
+import type { Clock, Timer } from '@raft/base';
 
 /** An answer usually arrives sooner, so even a late acknowledgement seldom costs an extension. */
 const leastWaitMs = 100;

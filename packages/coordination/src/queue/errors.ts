@@ -1,4 +1,4 @@
-import { isIndeterminate, isRetryable, RaftError } from '@raft/core';
+import { isIndeterminate, isRetryable, RaftError } from '@raft/base';
 import { fieldOf } from '../error-text.js';
 
 const maxCauses = 4;

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@raft/core';
+import type { Clock, Timer } from '@raft/base';
 
 /** The least time between two writes of one job's progress. */
 const intervalMs = 250;

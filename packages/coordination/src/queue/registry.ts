@@ -1,5 +1,5 @@
 /** Each worker of `work` has a key under `workers/`, through which other processes list it and change its settings. */
-import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { ApplyOptions, ReadOptions } from '@raft/base';
 import { thisProcess } from '../keys.js';
 import { nextEvent, repeatUntil } from '../waiting.js';
 import type { QueueApi } from './api.js';

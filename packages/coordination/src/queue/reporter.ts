@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import type { KvEvictions } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import type { QueueApi } from './api.js';

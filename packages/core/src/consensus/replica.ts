@@ -1,6 +1,5 @@
-import type { Configuration } from '../contracts/configuration.js';
-import { EntryBlock, EntryType, type Proposal } from '../contracts/entry-block.js';
-import type { ConsensusMessage, SnapshotMetadata } from '../contracts/messages.js';
+import type { Configuration, ConsensusMessage, SnapshotMetadata } from '@raft/base';
+import { EntryBlock, EntryType, type Proposal } from '@raft/base';
 import { encodeConfiguration } from '../log/configuration.js';
 import { restoredIndexAt } from '../log/origin.js';
 import type { LogPosition } from '../log/terms.js';

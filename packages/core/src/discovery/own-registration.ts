@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { DiscoveredNode } from '../contracts/discovery.js';
+import type { DiscoveredNode } from '@raft/base';
 import { isLoopback, isRemote } from '../util/loopback.js';
 
 /**

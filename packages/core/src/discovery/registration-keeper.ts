@@ -1,6 +1,5 @@
-import type { DiscoveredNode } from '../contracts/discovery.js';
-import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
-import { reduceError } from '../util/reduce-error.js';
+import type { DiscoveredNode, Logger, LoggerLike } from '@raft/base';
+import { reduceError, toLogger } from '@raft/base/helpers';
 
 /**
  * What a renewal found. `restored`: the registration was lost, and has been written again. `replaced`: a newer process

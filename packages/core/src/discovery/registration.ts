@@ -1,4 +1,4 @@
-import type { DiscoveredNode } from '../contracts/discovery.js';
+import type { DiscoveredNode } from '@raft/base';
 import { isNodeId } from '../log/member-checks.js';
 
 /** Validates a registry entry. Returns the node, or null if the entry does not describe one. */

@@ -5,10 +5,10 @@ import type {
   Discovery,
   DiscoveryChange,
   DiscoveryDescription,
-} from '../contracts/discovery.js';
-import { RaftError } from '../contracts/errors.js';
-import { type LoggerLike, toLogger } from '../contracts/logger.js';
-import { reduceError } from '../util/reduce-error.js';
+  LoggerLike,
+} from '@raft/base';
+import { RaftError } from '@raft/base';
+import { reduceError, toLogger } from '@raft/base/helpers';
 import { unlessAborted } from '../util/unless-aborted.js';
 import { isOwn } from './own-registration.js';
 

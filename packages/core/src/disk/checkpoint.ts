@@ -1,7 +1,6 @@
-import type { ExternalState } from '../api/types.js';
-import { RaftError } from '../contracts/errors.js';
-import { newerFormat } from '../contracts/newer-format.js';
-import type { Storage } from '../contracts/storage.js';
+import type { ExternalState, Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { newerFormat } from '@raft/base/helpers';
 import { snapshotKey } from './keys.js';
 import { readRecord } from './record.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';

@@ -1,7 +1,6 @@
+import type { BatchOp, KeyValue, SnapshotMetadata, Storage } from '@raft/base';
+import { EntryBlock } from '@raft/base';
 import type { LogWrite } from '../consensus/state/effects.js';
-import { EntryBlock } from '../contracts/entry-block.js';
-import type { SnapshotMetadata } from '../contracts/messages.js';
-import type { BatchOp, KeyValue, Storage } from '../contracts/storage.js';
 import type { SizeIndex } from '../log/size-index.js';
 import type { LogPosition } from '../log/terms.js';
 import {

@@ -1,7 +1,6 @@
+import type { BatchOp, Random, Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { bootId } from '../consensus/state/peer-identity.js';
-import type { Random } from '../contracts/clock.js';
-import { RaftError } from '../contracts/errors.js';
-import type { BatchOp, Storage } from '../contracts/storage.js';
 import { identityKey } from './keys.js';
 import { recordFormat } from './readable.js';
 import { setRecord } from './record.js';

@@ -1,8 +1,6 @@
+import type { Configuration, Member, Storage } from '@raft/base';
+import { type EntryBlock, EntryType, RaftError } from '@raft/base';
 import type { HardState } from '../consensus/state/effects.js';
-import type { Configuration, Member } from '../contracts/configuration.js';
-import { type EntryBlock, EntryType } from '../contracts/entry-block.js';
-import { RaftError } from '../contracts/errors.js';
-import type { Storage } from '../contracts/storage.js';
 import { RaftLog } from '../log/raft-log.js';
 import { checkRequestVersion } from '../log/session-entry.js';
 import { isAfter, type LogPosition } from '../log/terms.js';

@@ -1,5 +1,5 @@
-import type { Storage } from '../contracts/storage.js';
-import { isMethod } from '../util/optional-methods.js';
+import type { Storage } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 import { ignoringFailure } from '../util/release.js';
 import { checkReadable } from './readable.js';
 import { isCorruption } from './record.js';

@@ -1,6 +1,6 @@
-import { RaftError } from '../contracts/errors.js';
-import { newerFormat } from '../contracts/newer-format.js';
-import type { Storage } from '../contracts/storage.js';
+import type { Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { newerFormat } from '@raft/base/helpers';
 import {
   capabilitiesKey,
   formationKey,

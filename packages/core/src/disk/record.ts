@@ -1,8 +1,8 @@
 import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
-import { RaftError } from '../contracts/errors.js';
-import { newerFormat } from '../contracts/newer-format.js';
-import type { BatchOp, Storage } from '../contracts/storage.js';
+import type { BatchOp, Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { newerFormat } from '@raft/base/helpers';
 import type { LogPosition } from '../log/terms.js';
 
 /** Prefixes the payload with its CRC-32, so that corruption is detected. */

@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import type { BatchOp, Storage } from '../contracts/storage.js';
+import type { BatchOp, Storage } from '@raft/base';
 import type { RaftLog } from '../log/raft-log.js';
 import { replayEnd, replayKey } from './keys.js';
 import { unpackOutcomes } from './outcome-list.js';

@@ -1,6 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { SnapshotMetadata } from '../contracts/messages.js';
-import type { BatchOp, Storage } from '../contracts/storage.js';
+import type { BatchOp, SnapshotMetadata, Storage } from '@raft/base';
 import type { TimeSlicer } from '../util/time-slicer.js';
 import { chunkKey, chunkOffset, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from './keys.js';
 import { corruptRecord, encodeRecord, frame, isCorruption, unframe } from './record.js';

@@ -1,5 +1,4 @@
-import type { EntryBlock } from '../contracts/entry-block.js';
-import type { Storage } from '../contracts/storage.js';
+import type { EntryBlock, Storage } from '@raft/base';
 import { emptyConfiguration } from '../log/configuration.js';
 import { sourceOf } from '../log/origin.js';
 import { RaftLog } from '../log/raft-log.js';

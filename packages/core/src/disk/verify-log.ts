@@ -1,6 +1,5 @@
-import type { Configuration } from '../contracts/configuration.js';
-import { EntryBlock, EntryType } from '../contracts/entry-block.js';
-import type { KeyValue, Storage } from '../contracts/storage.js';
+import type { Configuration, KeyValue, Storage } from '@raft/base';
+import { EntryBlock, EntryType } from '@raft/base';
 import { decodeConfiguration } from '../log/configuration.js';
 import { indexIn, logEnd, logKey, logStart } from './keys.js';
 import { isCorruption } from './record.js';

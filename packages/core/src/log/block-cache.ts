@@ -1,4 +1,4 @@
-import type { EntryBlock } from '../contracts/entry-block.js';
+import type { EntryBlock } from '@raft/base';
 
 /** Approximate memory overhead of a block: its objects, and the rest of the buffer that it arrived in. */
 const blockOverheadBytes = 512;

@@ -1,6 +1,6 @@
-import type { Configuration, Member } from '../contracts/configuration.js';
-import { RaftError } from '../contracts/errors.js';
-import { newerFormat } from '../contracts/newer-format.js';
+import type { Configuration, Member } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { newerFormat } from '@raft/base/helpers';
 
 /** The configuration of a node that belongs to no cluster. */
 export const emptyConfiguration: Configuration = Object.freeze({

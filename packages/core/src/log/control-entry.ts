@@ -1,5 +1,5 @@
-import type { ClockContext, PartVersions } from '../contracts/machine-hooks.js';
-import { newerFormat } from '../contracts/newer-format.js';
+import type { ClockContext, PartVersions } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/helpers';
 
 /**
  * The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level.

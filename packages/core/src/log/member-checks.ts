@@ -1,6 +1,6 @@
-import type { Configuration, Member } from '../contracts/configuration.js';
-import { RaftError } from '../contracts/errors.js';
-import { shown } from '../contracts/shown.js';
+import type { Configuration, Member } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { shown } from '@raft/base/helpers';
 import type { MessageLimit } from './message-limit.js';
 
 /*

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { SnapshotMetadata } from '../contracts/messages.js';
+import type { SnapshotMetadata } from '@raft/base';
 
 /*
  * The cluster UUID, `Configuration.origin`: `<random>[+<restored index>][~<source>][@<birth>]`. The first release wrote the random part only,
@@ -31,15 +31,6 @@ export function restoredIndexOf(origin: string | undefined): number {
 export function restoredIndexAt({ index, configuration }: Pick<SnapshotMetadata, 'index' | 'configuration'>): number {
   const restoredIndex = restoredIndexOf(configuration.origin);
   return restoredIndex <= index ? restoredIndex : 0;
-}
-
-/**
- * Reads from a cluster UUID when the cluster, or the one that it descends from, was first bootstrapped. Returns Unix
- * milliseconds, or 0 if unknown.
- * @internal
- */
-export function birthOf(origin: string | undefined): number {
-  return Number(/@(\d+)$/.exec(origin ?? '')?.[1] ?? 0);
 }
 
 export function sourceOf(origin: string | undefined): string | null {

@@ -1,7 +1,5 @@
-import type { Configuration } from '../contracts/configuration.js';
-import { type EntryBlock, EntryType } from '../contracts/entry-block.js';
-import { RaftError } from '../contracts/errors.js';
-import type { SnapshotMetadata } from '../contracts/messages.js';
+import type { Configuration, SnapshotMetadata } from '@raft/base';
+import { type EntryBlock, EntryType, RaftError } from '@raft/base';
 import { BlockCache } from './block-cache.js';
 import { ConfigurationHistory, decodeConfiguration } from './configuration.js';
 import { SizeIndex } from './size-index.js';

@@ -1,4 +1,4 @@
-import { newerFormat } from '../contracts/newer-format.js';
+import { newerFormat } from '@raft/base/helpers';
 
 /** The content of a session entry: the only input to deduplication, so every node decides alike. */
 export interface SessionRequest {

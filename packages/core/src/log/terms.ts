@@ -1,4 +1,4 @@
-import { RaftError } from '../contracts/errors.js';
+import { RaftError } from '@raft/base';
 
 /** Identifies an entry; an index alone does not. */
 export interface LogPosition {

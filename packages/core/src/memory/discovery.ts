@@ -1,5 +1,5 @@
-import type { DiscoveredNode, Discovery, DiscoveryChange } from '../contracts/discovery.js';
-import { RaftError } from '../contracts/errors.js';
+import type { DiscoveredNode, Discovery, DiscoveryChange } from '@raft/base';
+import { RaftError } from '@raft/base';
 
 type Watcher = (change: DiscoveryChange) => void;
 

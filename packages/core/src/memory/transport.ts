@@ -1,6 +1,5 @@
-import { RaftError } from '../contracts/errors.js';
-import type { Message } from '../contracts/messages.js';
-import type { PeerAddress, Transport, TransportContext } from '../contracts/transport.js';
+import type { Message, PeerAddress, Transport, TransportContext } from '@raft/base';
+import { RaftError } from '@raft/base';
 
 interface Port {
   readonly address: string;

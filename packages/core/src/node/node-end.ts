@@ -1,4 +1,4 @@
-import type { RaftError } from '../contracts/errors.js';
+import type { RaftError } from '@raft/base';
 
 /** The outcome behind `RaftNode.closed`. */
 export class NodeEnd {

@@ -1,9 +1,6 @@
-import type { CallOptions, MembershipResult, NewMember, TransferResult } from '../api/types.js';
-import { RaftError } from '../contracts/errors.js';
-import { plainCopy } from '../contracts/plain-copy.js';
-import { shownNumber } from '../contracts/shown.js';
-import { invalidArgument } from '../util/invalid-argument.js';
-import { checkSignal } from '../util/on-abort.js';
+import type { CallOptions, MembershipResult, NewMember, TransferResult } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { checkSignal, invalidArgument, plainCopy, shownNumber } from '@raft/base/helpers';
 import { deposes } from './leadership/rpc-methods.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult, MembershipMethod } from './loop/peer-methods.js';
 import { timeoutOf } from './loop/pending-calls.js';

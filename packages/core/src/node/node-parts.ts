@@ -1,8 +1,8 @@
+import { Emitter } from '@raft/base/helpers';
 import { LiveOptions } from './config/live-options.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { HealthMonitor } from './health/monitor.js';
 import { Lifecycle } from './lifecycle.js';
-import { Emitter } from './loop/emitter.js';
 
 /** The components of a node that exist before it starts and after it stops. */
 export interface NodeParts<C = unknown, R = unknown, Q = unknown, A = unknown> {

@@ -1,23 +1,28 @@
-import type { RaftEvent, RaftEventType } from '../api/events.js';
-import type { HealthProbe, HealthStatus } from '../api/health.js';
-import type { Observer } from '../api/observer.js';
-import type { MemberReport, MemberReportOptions } from '../api/report.js';
-import type { OptionChanges, RaftTuning } from '../api/tuning.js';
-import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '../api/types.js';
-import type { Configuration, Role } from '../contracts/configuration.js';
-import type { LogEntry } from '../contracts/entry-block.js';
-import type { RaftError } from '../contracts/errors.js';
-import { plainCopy } from '../contracts/plain-copy.js';
-import { shown } from '../contracts/shown.js';
-import type { StateAccess } from '../contracts/state-access.js';
-import type { TransportStats } from '../contracts/transport.js';
+import type {
+  CallOptions,
+  ClusterInfo,
+  Configuration,
+  HealthProbe,
+  HealthStatus,
+  LogEntry,
+  MemberReport,
+  MemberReportOptions,
+  NodeState,
+  Observer,
+  OptionChanges,
+  RaftError,
+  RaftEvent,
+  RaftTuning,
+  Role,
+  SnapshotInfo,
+  Stats,
+  TransportStats,
+} from '@raft/base';
+import type { EventListener, RaftEventType, StateAccess } from '@raft/base/helpers';
+import { having, invalidArgument, plainCopy, shown, within } from '@raft/base/helpers';
 import { externalStateOf } from '../disk/checkpoint.js';
-import { invalidArgument } from '../util/invalid-argument.js';
-import { having } from '../util/optional-methods.js';
 import type { TlsListener } from './health/checks/certificates.js';
 import { healthStatus } from './health/status.js';
-import type { EventListener } from './loop/emitter.js';
-import { within } from './loop/with-deadline.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
 import { type ReadLogOptions, readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';

@@ -3,18 +3,29 @@ import type {
   ApplyResult,
   BackupOptions,
   CallOptions,
+  Codec,
   ReadOptions,
   ReadResult,
   SnapshotResult,
   StopOptions,
-} from '../api/types.js';
-import type { WatchBatch, WatchOptions } from '../api/watch.js';
+  Storage,
+  WatchBatch,
+  WatchOptions,
+} from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { Holdings } from '@raft/base/helpers';
+import {
+  applyOneByOne,
+  type CommandBatch,
+  having,
+  invalidArgument,
+  plainCopy,
+  sharesMemory,
+  shown,
+  shownNumber,
+  within,
+} from '@raft/base/helpers';
 import type { Replica } from '../consensus/replica.js';
-import { RaftError } from '../contracts/errors.js';
-import { plainCopy } from '../contracts/plain-copy.js';
-import { shown, shownNumber } from '../contracts/shown.js';
-import type { Codec } from '../contracts/state-machine.js';
-import type { Storage } from '../contracts/storage.js';
 import { encodeBackup } from '../offline/backup-format.js';
 import { type BootstrapOptions, bootstrap } from '../offline/bootstrap.js';
 import {
@@ -27,15 +38,11 @@ import {
 import { hasState } from '../offline/open.js';
 import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../offline/recover.js';
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
-import { invalidArgument } from '../util/invalid-argument.js';
-import { having } from '../util/optional-methods.js';
 import type { NodeCode } from './config/node-code.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
-import { sharesMemory } from './encoding/codecs.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { Lifecycle } from './lifecycle.js';
 import { timeoutOf } from './loop/pending-calls.js';
-import { within } from './loop/with-deadline.js';
 import { type Change, type ChangesOptions, followChanges } from './monitoring/changes.js';
 import { ManagingNode } from './node-membership.js';
 import { makeParts, type NodeParts } from './node-parts.js';
@@ -43,14 +50,12 @@ import { IndexCall } from './reads/read-index.js';
 import { checkIndex, isConsistency, readSettingsOf } from './reads/read-options.js';
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
 import { watchState } from './reads/watch.js';
-import type { Holdings } from './runtime/holdings.js';
 import type { Runtime } from './runtime/runtime.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
 import { traceField } from './telemetry/trace-field.js';
 import { ApplyCall, checkedFence } from './writes/apply-call.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
-import { applyOneByOne, type CommandBatch } from './writes/command-batch.js';
 import { encodeCommand } from './writes/commands.js';
 import { SessionCalls } from './writes/session-proposer.js';
 import { timedCheck } from './writes/timed-check.js';

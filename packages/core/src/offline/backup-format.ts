@@ -1,8 +1,8 @@
 import { isUint8Array } from 'node:util/types';
 import { crc32 } from 'node:zlib';
-import { RaftError } from '../contracts/errors.js';
-import type { SnapshotMetadata } from '../contracts/messages.js';
-import { newerFormat } from '../contracts/newer-format.js';
+import type { SnapshotMetadata } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { newerFormat } from '@raft/base/helpers';
 
 /*
  * The bytes of a backup:

@@ -1,7 +1,6 @@
-import type { Clock, Random } from '../contracts/clock.js';
-import type { Storage } from '../contracts/storage.js';
+import type { Clock, Random, Storage } from '@raft/base';
+import { systemClock, systemRandom } from '@raft/base';
 import { checkMember } from '../log/member-checks.js';
-import { systemClock, systemRandom } from '../util/system-clock.js';
 import { forceNewCluster } from './force-new-cluster.js';
 import { requireNoState, withStorage } from './open.js';
 

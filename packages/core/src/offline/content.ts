@@ -1,4 +1,4 @@
-import type { Storage } from '../contracts/storage.js';
+import type { Storage } from '@raft/base';
 import { logEnd, logStart, snapshotKey, unstartedKey } from '../disk/keys.js';
 
 /** `unstarted`: the result of a restore or recovery, on which no node has run yet. */

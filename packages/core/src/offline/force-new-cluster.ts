@@ -1,8 +1,7 @@
+import type { BatchOp, Clock, PeerAddress, Random, Storage } from '@raft/base';
+import { EntryBlock, EntryType } from '@raft/base';
+import { birthOf } from '@raft/base/helpers';
 import { epochIndex, nextEpochTerm, wallTimeAbove } from '../consensus/rules/cluster-epoch.js';
-import type { Clock, Random } from '../contracts/clock.js';
-import { EntryBlock, EntryType } from '../contracts/entry-block.js';
-import type { BatchOp, Storage } from '../contracts/storage.js';
-import type { PeerAddress } from '../contracts/transport.js';
 import { drawName, type Identity, setIdentity } from '../disk/identity.js';
 import {
   capabilitiesKey,
@@ -23,7 +22,7 @@ import type { Unstarted } from '../disk/unstarted.js';
 import { encodeConfiguration, votersOnly } from '../log/configuration.js';
 import type { StoredCapabilities } from '../log/feature-level.js';
 import { FeatureLevel } from '../log/feature-level.js';
-import { birthOf, makeOrigin } from '../log/origin.js';
+import { makeOrigin } from '../log/origin.js';
 import type { LogPosition } from '../log/terms.js';
 
 interface Succession {

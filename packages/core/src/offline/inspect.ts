@@ -1,8 +1,5 @@
-import type { ExternalState } from '../api/types.js';
-import type { Configuration } from '../contracts/configuration.js';
-import { EntryType, type LogEntry } from '../contracts/entry-block.js';
-import type { SnapshotMetadata } from '../contracts/messages.js';
-import type { Storage } from '../contracts/storage.js';
+import type { Configuration, ExternalState, SnapshotMetadata, Storage } from '@raft/base';
+import { EntryType, type LogEntry } from '@raft/base';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { DurableLog } from '../disk/durable-log.js';
 import { logStartKey, logTailKey, snapshotKey } from '../disk/keys.js';

@@ -1,5 +1,5 @@
-import { RaftError } from '../contracts/errors.js';
-import type { Storage } from '../contracts/storage.js';
+import type { Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { DurableLog } from '../disk/durable-log.js';
 import { hardStateKey, logEnd, logStart, snapshotKey } from '../disk/keys.js';
 import { type StoredState, StoredStateReader } from '../disk/load.js';

@@ -1,16 +1,12 @@
-import type { ExternalState } from '../api/types.js';
-import type { Clock, Random } from '../contracts/clock.js';
-import { RaftError } from '../contracts/errors.js';
-import type { Storage } from '../contracts/storage.js';
-import type { PeerAddress } from '../contracts/transport.js';
+import type { Clock, ExternalState, PeerAddress, Random, Storage } from '@raft/base';
+import { RaftError, systemClock, systemRandom } from '@raft/base';
+import { having } from '@raft/base/helpers';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { checkIdentity } from '../disk/identity.js';
 import type { StoredState } from '../disk/load.js';
 import { memberOf } from '../log/configuration.js';
 import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
-import { having } from '../util/optional-methods.js';
-import { systemClock, systemRandom } from '../util/system-clock.js';
 import { forceNewCluster, succeed } from './force-new-cluster.js';
 import { readState, withStorage } from './open.js';
 

@@ -1,6 +1,5 @@
-import type { Clock, Random } from '../contracts/clock.js';
-import { RaftError } from '../contracts/errors.js';
-import type { Storage } from '../contracts/storage.js';
+import type { Clock, Random, Storage } from '@raft/base';
+import { RaftError, systemClock, systemRandom } from '@raft/base';
 import { logStartKey, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from '../disk/keys.js';
 import { setRecord } from '../disk/record.js';
 import { checkStateVersion, readThrough } from '../disk/snapshot-format.js';
@@ -8,7 +7,6 @@ import { SnapshotStore } from '../disk/snapshot-store.js';
 import { memberOf } from '../log/configuration.js';
 import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
-import { systemClock, systemRandom } from '../util/system-clock.js';
 import { type BackupHeader, type OpenBackup, withBackup } from './backup-format.js';
 import { forceNewCluster, succeed } from './force-new-cluster.js';
 import { requireNoState, withStorage } from './open.js';

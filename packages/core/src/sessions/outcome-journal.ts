@@ -1,4 +1,4 @@
-import type { BatchOp, Storage } from '../contracts/storage.js';
+import type { BatchOp, Storage } from '@raft/base';
 import { indexIn, outcomeEnd, outcomeKey } from '../disk/keys.js';
 import { decodeRecord, encodeRecord, isCorruption, readRecord } from '../disk/record.js';
 import type { Outcome } from './session.js';

@@ -1,5 +1,5 @@
-import { type CommandRejected, RaftError } from '../contracts/errors.js';
-import { nameAndCodeOf } from '../util/machine-failures.js';
+import { type CommandRejected, RaftError } from '@raft/base';
+import { nameAndCodeOf } from '@raft/base/helpers';
 
 /** The state machine rejected a command. */
 export class Rejection {

@@ -1,7 +1,6 @@
-import type { ApplyResult } from '../api/types.js';
-import { RaftError, type RaftErrorCode, type RaftErrorJson } from '../contracts/errors.js';
-import type { ResultLoss } from '../contracts/result-codec.js';
-import type { Codec } from '../contracts/state-machine.js';
+import type { ApplyResult, Codec } from '@raft/base';
+import { RaftError, type RaftErrorCode, type RaftErrorJson } from '@raft/base';
+import type { ResultLoss } from '@raft/base/helpers';
 import type { SessionRequest } from '../log/session-entry.js';
 import { applyResultOf } from './result-text.js';
 import type { Outcome } from './session.js';

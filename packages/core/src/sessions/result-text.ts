@@ -1,6 +1,6 @@
-import type { ApplyResult } from '../api/types.js';
-import type { ResultCodec } from '../contracts/result-codec.js';
-import { defineJsonText, stringify } from '../util/json-text.js';
+import type { ApplyResult } from '@raft/base';
+import type { ResultCodec } from '@raft/base/helpers';
+import { defineJsonText, stringify } from '@raft/base/helpers';
 import type { Outcome } from './session.js';
 
 /** ASCII text equals its Latin-1 form, so it needs no conversion through a buffer. */

@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
-import type { RaftError } from '../contracts/errors.js';
-import type { ResultLoss } from '../contracts/result-codec.js';
+import type { RaftError } from '@raft/base';
+import type { ResultLoss } from '@raft/base/helpers';
+import { openingNumbers } from '@raft/base/helpers';
 import type { SessionRequest } from '../log/session-entry.js';
-import { openingNumbers } from '../util/sequence-window.js';
 import { LruList } from './lru.js';
 import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';
 import { TableReader } from './table-reader.js';

@@ -1,12 +1,10 @@
 import { crc32 } from 'node:zlib';
-import { EntryType, type LogEntry } from '../contracts/entry-block.js';
-import { CommandRejected } from '../contracts/errors.js';
-import type { ResultCodec } from '../contracts/result-codec.js';
-import type { StateMachine } from '../contracts/state-machine.js';
+import type { StateMachine } from '@raft/base';
+import { CommandRejected, EntryType, type LogEntry } from '@raft/base';
+import type { ResultCodec } from '@raft/base/helpers';
+import { isPromiseLike, withJsonReason } from '@raft/base/helpers';
 import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
-import { withJsonReason } from '../util/machine-failures.js';
-import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
 import { commandRejected, Rejection } from './rejection.js';
 import { resultToText } from './result-text.js';

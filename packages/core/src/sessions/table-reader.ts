@@ -1,4 +1,4 @@
-import { RaftError } from '../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import type { Tombstone } from './packed-tombstones.js';
 import { type Outcome, Session } from './session.js';
 import type { SessionImage } from './table-writer.js';

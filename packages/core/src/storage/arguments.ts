@@ -1,5 +1,5 @@
 import { isUint8Array } from 'node:util/types';
-import type { BatchOp, RangeOptions } from '../contracts/storage.js';
+import type { BatchOp, RangeOptions } from '@raft/base';
 import type { StoreErrors } from './errors.js';
 
 /** The maximum length of a key in bytes, as the `Storage` interface specifies it. */

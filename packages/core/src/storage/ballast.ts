@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { appendFile, readdir, rm, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { DiskSpace } from '../contracts/storage.js';
+import type { DiskSpace } from '@raft/base';
 import { diskSpaceAt } from './disk-space.js';
 
 const KiB = 1024;

@@ -1,6 +1,6 @@
-import { RaftError } from '../contracts/errors.js';
-import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
-import type { DiskSpace, Storage } from '../contracts/storage.js';
+import type { DiskSpace, Logger, LoggerLike, Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { toLogger } from '@raft/base/helpers';
 import { Ballast, type BallastOptions } from './ballast.js';
 import { allocatedBytesAt, diskSpaceAt } from './disk-space.js';
 import type { StorageEngine } from './engine.js';

@@ -1,6 +1,6 @@
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { DiskSpace } from '../contracts/storage.js';
+import type { DiskSpace } from '@raft/base';
 
 /** The space on the file system that holds `path`, which must exist. */
 export async function diskSpaceAt(path: string): Promise<DiskSpace> {

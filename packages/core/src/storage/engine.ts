@@ -1,4 +1,4 @@
-import type { BatchOp, RangeOptions } from '../contracts/storage.js';
+import type { BatchOp, RangeOptions } from '@raft/base';
 import type { BatchSize } from './arguments.js';
 import type { MaybePromise } from './maybe-promise.js';
 

@@ -1,6 +1,6 @@
-import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../contracts/errors.js';
-import { type LoggerLike, toLogger } from '../contracts/logger.js';
-import { reduceError } from '../util/reduce-error.js';
+import type { LoggerLike } from '@raft/base';
+import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '@raft/base';
+import { reduceError, toLogger } from '@raft/base/helpers';
 
 /**
  * The advice in errors about corrupt data. It includes `replaceNode()`, because the cluster rejects a member that

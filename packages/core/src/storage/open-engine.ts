@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { RaftError } from '../contracts/errors.js';
-import type { BatchOp, KeyValue, RangeOptions } from '../contracts/storage.js';
+import type { BatchOp, KeyValue, RangeOptions } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { checkBatch, checkKey, checkLimit, checkRange } from './arguments.js';
 import { checksum } from './checksum.js';
 import type { StorageEngine, StoredRecord } from './engine.js';

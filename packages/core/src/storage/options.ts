@@ -1,4 +1,4 @@
-import { RaftError } from '../contracts/errors.js';
+import { RaftError } from '@raft/base';
 
 /**
  * Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`.

@@ -1,4 +1,4 @@
-import type { BatchOp, KeyValue, RangeOptions, Storage, WriteOptions } from '../contracts/storage.js';
+import type { BatchOp, KeyValue, RangeOptions, Storage, WriteOptions } from '@raft/base';
 import type { StoreErrors } from './errors.js';
 
 /**

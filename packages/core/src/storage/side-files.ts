@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import type { LoggerLike } from '../contracts/logger.js';
+import type { LoggerLike } from '@raft/base';
 import { syncDirectory, syncFile } from './claim.js';
 import type { StoreErrors } from './errors.js';
 import { otherOwnerAdvice } from './other-owner.js';

@@ -1,4 +1,4 @@
-import type { BatchOp } from '../contracts/storage.js';
+import type { BatchOp } from '@raft/base';
 import { checksum } from './checksum.js';
 
 /**

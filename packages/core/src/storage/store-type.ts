@@ -1,6 +1,6 @@
 import { closeSync, openSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RaftError } from '../contracts/errors.js';
+import type { RaftError } from '@raft/base';
 import { descriptorsOf } from './descriptors.js';
 import type { StoreErrors } from './errors.js';
 import { readAt } from './inspection.js';

@@ -1,6 +1,6 @@
-import type { Clock } from '../contracts/clock.js';
-import { type Logger, type LogMethod, silentLogger, toLogger } from '../contracts/logger.js';
-import { systemClock } from './system-clock.js';
+import type { Clock } from '@raft/base';
+import { type Logger, type LogMethod, silentLogger, systemClock } from '@raft/base';
+import { toLogger } from '@raft/base/helpers';
 
 const windowMs = 10_000;
 /** Lines allowed per window: for one message, and for one level in total. */

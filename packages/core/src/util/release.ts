@@ -1,4 +1,4 @@
-import type { Clock } from '../contracts/clock.js';
+import type { Clock } from '@raft/base';
 
 /**
  * How long a stop waits for a call of the transport before it releases the rest. A few such waits fit
@@ -24,20 +24,4 @@ export function endsInTime(release: () => unknown, clock: Clock, limitMs = relea
       resolve(true);
     });
   });
-}
-
-/**
- * Runs the steps of a stop in order, also after one has failed, and then throws the first error.
- * @internal
- */
-export async function releaseAll(steps: readonly (() => unknown)[]): Promise<void> {
-  const errors: unknown[] = [];
-  for (const step of steps) {
-    try {
-      await step();
-    } catch (error) {
-      errors.push(error);
-    }
-  }
-  if (errors.length > 0) throw errors[0];
 }

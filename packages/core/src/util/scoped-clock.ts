@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../contracts/clock.js';
+import type { Clock, Timer } from '@raft/base';
 
 const none: Timer = Object.freeze({ cancel: () => {} });
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../contracts/clock.js';
+import type { Clock } from '@raft/base';
 
 const share = 0.05;
 const burstMs = 20;

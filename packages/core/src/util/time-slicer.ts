@@ -1,5 +1,5 @@
-import type { Clock } from '../contracts/clock.js';
-import { setRealTimer } from './system-clock.js';
+import type { Clock } from '@raft/base';
+import { setRealTimer } from '@raft/base/helpers';
 
 const sliceMs = 2;
 /**

@@ -1,4 +1,4 @@
-import { type Logger, silentLogger } from '../contracts/logger.js';
+import { type Logger, silentLogger } from '@raft/base';
 
 /**
  * Logs a mistake in the user's own code. A node is silent without a logger, so the message then becomes a process

@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
+import { EntryBlock, EntryType, isFatal, type Proposal } from '@raft/base';
+import { blockHeaderBytes, entrySize } from '@raft/base/helpers';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { blockHeaderBytes, EntryBlock, EntryType, entrySize, type Proposal } from '../../src/contracts/entry-block.js';
-import { isFatal } from '../../src/contracts/errors.js';
 
 const types = fc.constantFrom(...Object.values(EntryType));
 const proposals: fc.Arbitrary<Proposal> = fc.record(

@@ -1,6 +1,6 @@
+import { plainCopy } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
 import { scribbleOn } from '../../../../tooling/vitest/scribble.ts';
-import { plainCopy } from '../../src/contracts/plain-copy.js';
 import type { Logger, Observer } from '../../src/index.js';
 import { after } from './support/clock.js';
 import { placeOf, TestCluster, until } from './support/cluster.js';

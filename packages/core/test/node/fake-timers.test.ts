@@ -1,6 +1,6 @@
+import { setRealTimer } from '@raft/base/helpers';
 import { afterEach, expect, it, vi } from 'vitest';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, systemClock } from '../../src/index.js';
-import { setRealTimer } from '../../src/util/system-clock.js';
 
 afterEach(() => vi.useRealTimers());
 

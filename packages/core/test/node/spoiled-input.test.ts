@@ -1,6 +1,6 @@
+import { tuningEntries } from '@raft/base/helpers';
 import { describe, expect, it } from 'vitest';
 import { anyValues, spoilEachField, whole } from '../../../../tooling/vitest/spoil.ts';
-import { tuningEntries } from '../../src/api/tuning.js';
 import { defaultTuning, jsonCodec, RaftError, RaftNode } from '../../src/index.js';
 import { after, clock, until } from './support/clock.js';
 import { addressOf, placeOf, TestCluster } from './support/cluster.js';

@@ -1,7 +1,6 @@
+import type { Configuration, VoteRequest } from '@raft/base';
+import { EntryBlock, EntryType } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { Configuration } from '../../src/contracts/configuration.js';
-import { EntryBlock, EntryType } from '../../src/contracts/entry-block.js';
-import type { VoteRequest } from '../../src/contracts/messages.js';
 import { encodeConfiguration } from '../../src/log/configuration.js';
 import { Solo } from '../consensus/harness/solo.js';
 

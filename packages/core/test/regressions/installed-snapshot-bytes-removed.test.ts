@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
+import type { SnapshotMetadata } from '@raft/base';
 import { expect, it } from 'vitest';
-import type { SnapshotMetadata } from '../../src/contracts/messages.js';
 import { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { memoryStorage } from '../../src/index.js';
 import { emptyConfiguration } from '../../src/log/configuration.js';

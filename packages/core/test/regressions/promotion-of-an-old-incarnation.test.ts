@@ -1,5 +1,5 @@
+import type { Configuration } from '@raft/base';
 import { expect, it } from 'vitest';
-import type { Configuration } from '../../src/contracts/configuration.js';
 import { planPromote } from '../../src/node/membership/changes.js';
 
 /**

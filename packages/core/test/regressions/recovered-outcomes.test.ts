@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
+import type { LogEntry } from '@raft/base';
 import { expect, it } from 'vitest';
-import type { LogEntry } from '../../src/contracts/entry-block.js';
 import { EntryType, memoryStorage } from '../../src/index.js';
 import { encodeRequest } from '../../src/log/session-entry.js';
 import { OutcomeJournal } from '../../src/sessions/outcome-journal.js';

@@ -1,3 +1,4 @@
+import { jsonCodec, rawCodec } from '@raft/base';
 import { expect, it } from 'vitest';
 import type { DurableLog } from '../../src/disk/durable-log.js';
 import type { SnapshotStore } from '../../src/disk/snapshot-store.js';
@@ -5,7 +6,6 @@ import { type AppliedEntry, EntryBlock, EntryType, type StateMachine, systemCloc
 import { RaftLog } from '../../src/log/raft-log.js';
 import { Applier } from '../../src/node/apply/applier.js';
 import { StateHashes } from '../../src/node/divergence/state-hashes.js';
-import { jsonCodec, rawCodec } from '../../src/node/encoding/codecs.js';
 import { AppliedIndex } from '../../src/node/loop/applied-index.js';
 import type { Instrumentation } from '../../src/node/telemetry/instrumentation.js';
 import type { Proposals } from '../../src/node/writes/proposals.js';

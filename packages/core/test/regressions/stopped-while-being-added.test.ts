@@ -1,6 +1,6 @@
+import { EntryType } from '@raft/base';
 import { expect, it } from 'vitest';
 import { Replica } from '../../src/consensus/replica.js';
-import { EntryType } from '../../src/contracts/entry-block.js';
 import { encodeConfiguration } from '../../src/log/configuration.js';
 import { RaftLog } from '../../src/log/raft-log.js';
 import { ReplicaEvents } from '../../src/node/runtime/replica-events.js';

@@ -1,5 +1,6 @@
+import { jsonCodec } from '@raft/base';
+import { resultCodecOf } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
-import { jsonCodec, resultCodecOf } from '../../src/node/encoding/codecs.js';
 import { resultFromText, resultToText } from '../../src/sessions/result-text.js';
 
 const codec = resultCodecOf(jsonCodec(), undefined);

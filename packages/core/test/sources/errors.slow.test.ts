@@ -33,7 +33,7 @@ describe('docs/reference/errors.md', () => {
 test('every code is used by something to say that it failed', () => {
   const thrown = new Set<string>();
   for (const source of sourcesIn('src')) {
-    if (source.path.endsWith('core/src/contracts/errors.ts') || !/RAFT_|Error/.test(source.text)) continue;
+    if (source.path.endsWith('base/src/contracts/errors.ts') || !/RAFT_|Error/.test(source.text)) continue;
     visit(source, (node) => {
       if (ts.isStringLiteral(node) && isHandedOn(node)) thrown.add(node.text);
       if (ts.isNewExpression(node)) thrown.add(classes.get(node.expression.getText()) ?? '');

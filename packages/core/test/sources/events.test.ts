@@ -8,7 +8,7 @@ const documented = new Map(
 );
 
 /** The fields of each event's payload, as its type has them. */
-const declared = payloads(readSource('packages/core/src/api/events.ts'));
+const declared = payloads(readSource('packages/base/src/api/events.ts'));
 
 describe('docs/reference/events.md', () => {
   test('has every event, and no other', () => {

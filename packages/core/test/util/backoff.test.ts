@@ -1,5 +1,5 @@
+import { Backoff } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
-import { Backoff } from '../../src/util/backoff.js';
 
 function startingAt(start) {
   let now = start;

@@ -1,6 +1,6 @@
+import { heapBytes, parentMemoryLimitBytes } from '@raft/base/helpers';
 import { expect, it, vi } from 'vitest';
-import { heapBytes } from '../../src/util/heap-limit.js';
-import { memoryLimitBytes, parentMemoryLimitBytes } from '../../src/util/memory-limit.js';
+import { memoryLimitBytes } from '../../../base/src/memory/memory-limit.js';
 
 const MiB = 1024 * 1024;
 

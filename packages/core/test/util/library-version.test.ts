@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { checkLibrary } from '@raft/base/helpers';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { newFolder } from '../../../../tooling/vitest/folders.ts';
-import { checkLibrary } from '../../src/util/library-version.js';
 
 /** Checks a library of this version twice, and returns the warnings. */
 function warningsFor(version: string): unknown[] {

@@ -1,6 +1,6 @@
 import { globalAgent } from 'node:http';
+import { proxyFor, viaProxy } from '@raft/base/helpers';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { proxyFor, viaProxy } from '../../src/util/proxy.js';
 
 /** Does what Node does for `NODE_USE_ENV_PROXY=1`. */
 function enable(proxyEnv: Record<string, string>): void {

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { isFixedHost } from '@raft/core/extensions';
+import { isFixedHost } from '@raft/base/helpers';
 import { GrpcError, Status } from '../grpc/status.js';
 import type { Settings } from '../options.js';
 

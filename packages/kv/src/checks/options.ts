@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { limitRanges } from '../store/limits.js';
 import { isObject, optionalIntegerProblem, type Problem, unknownFieldProblem } from './fields.js';
 

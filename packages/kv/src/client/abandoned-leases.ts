@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, systemClock } from '@raft/core';
-import { detached, type Holdings } from '@raft/core/internal';
+import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, systemClock } from '@raft/base';
+import { detached, type Holdings } from '@raft/base/helpers';
 import type { KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
 import { pagesOf } from './pages.js';

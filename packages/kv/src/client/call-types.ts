@@ -1,6 +1,6 @@
 /** The options and results of `KvClient`'s methods. */
 
-import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { ApplyOptions, ReadOptions } from '@raft/base';
 import type { JsonValue } from '../json.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvExpectation, KvResult } from '../types.js';

@@ -1,4 +1,4 @@
-import { type CallOptions, RaftError } from '@raft/core';
+import { type CallOptions, RaftError } from '@raft/base';
 import { keyAfter } from '../store/key-range.js';
 import type { KvKeys, KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';

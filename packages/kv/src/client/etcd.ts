@@ -1,4 +1,4 @@
-import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/core';
+import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/base';
 import type { KvPrincipal } from '../access/types.js';
 import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from '../etcd/types.js';
 import { inProcess } from '../protocol.js';

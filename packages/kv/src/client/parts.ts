@@ -3,7 +3,7 @@
  * because the map's limits can change, and a restricted user may not read them.
  */
 
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 
 /** Whether the request had no effect, and a smaller one may succeed. */
 export function isTooLarge(error: unknown): boolean {

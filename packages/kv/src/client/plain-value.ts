@@ -1,5 +1,5 @@
 import { isUint8Array } from 'node:util/types';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { jsonProblem, maxJsonDepth } from '../json.js';
 import type { KvTxn } from '../txn-types.js';
 

@@ -1,4 +1,4 @@
-import type { ReadOptions, ReadResult } from '@raft/core';
+import type { ReadOptions, ReadResult } from '@raft/base';
 import type { KvLeaseStatus } from '../txn-types.js';
 import type { KvPage, KvQuery, KvRange } from '../types.js';
 import { rules } from './arguments.js';

@@ -1,5 +1,5 @@
-import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
-import { Backoff } from '@raft/core/internal';
+import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/base';
+import { Backoff } from '@raft/base/helpers';
 
 /**
  * The renewals of one lease.

@@ -1,5 +1,5 @@
-import { type Clock, RaftError } from '@raft/core';
-import { Backoff } from '@raft/core/internal';
+import { type Clock, RaftError } from '@raft/base';
+import { Backoff } from '@raft/base/helpers';
 
 /** A longer `retryAfterMs` would keep a recipe idle long after an overload has ended. */
 const maxRetryAfterMs = 5_000;

@@ -1,4 +1,4 @@
-import { type ApplyOptions, type ApplyResult, type CommandSession, RaftError } from '@raft/core';
+import { type ApplyOptions, type ApplyResult, type CommandSession, RaftError } from '@raft/base';
 import type { KvCommand, KvResult } from '../types.js';
 
 type Result = ApplyResult<KvResult>;

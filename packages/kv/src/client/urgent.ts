@@ -1,4 +1,4 @@
-import type { ApplyOptions } from '@raft/core';
+import type { ApplyOptions } from '@raft/base';
 
 /** Makes a renewal urgent, unless its caller has said otherwise. */
 export function urgentByDefault(options: ApplyOptions | undefined): ApplyOptions {

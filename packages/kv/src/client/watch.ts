@@ -1,4 +1,4 @@
-import { RaftError, type ReadResult, type WatchBatch, type WatchOptions } from '@raft/core';
+import { RaftError, type ReadResult, type WatchBatch, type WatchOptions } from '@raft/base';
 import { watchProblem } from '../requests/query-checks.js';
 import { keyAfter } from '../store/key-range.js';
 import type { KvEvent, KvKeys, KvPage, KvRange } from '../types.js';

@@ -1,7 +1,7 @@
 /** Writes of single keys, and what decides whether one needs a transaction. */
 
 import { isUint8Array } from 'node:util/types';
-import { type ApplyOptions, type ApplyResult, RaftError } from '@raft/core';
+import { type ApplyOptions, type ApplyResult, RaftError } from '@raft/base';
 import type { JsonValue } from '../json.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvExpectation, KvResult } from '../types.js';

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { findLoss } from '@raft/core/internal';
+import { findLoss } from '@raft/base/helpers';
 import { jsonProblem } from '../json.js';
 import { base64Mark, isBytes } from '../store/value.js';
 

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { type Guard, guardOf } from '../access/guard.js';
 import type { KvPrincipal } from '../access/types.js';
 import type { Meter } from '../engine/meter.js';

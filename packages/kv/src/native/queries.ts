@@ -1,4 +1,4 @@
-import type { WatchContext, Watcher } from '@raft/core';
+import type { WatchContext, Watcher } from '@raft/base';
 import { type Guard, guardOf } from '../access/guard.js';
 import { withoutHashes } from '../access/requests.js';
 import type { KvPrincipal } from '../access/types.js';

@@ -1,4 +1,4 @@
-import { findLoss } from '@raft/core/internal';
+import { findLoss } from '@raft/base/helpers';
 import { isRequestAs } from '../access/requests.js';
 import { isObject } from '../checks/fields.js';
 import { isJsonText } from '../etcd/bytes.js';

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import type { MapState } from '../map-state.js';
 import { latestVersion, since } from '../versions.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 
 /**
  * A snapshot's bytes, integers little-endian:

@@ -1,5 +1,5 @@
+import { isFixedHost } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { isFixedHost } from '@raft/core/extensions';
 import type { Middleware } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 

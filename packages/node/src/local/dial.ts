@@ -1,8 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
+import { realNow, releaseNumber } from '@raft/base/helpers';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
-import { releaseNumber } from '@raft/core/internal';
-import { realNow } from '@raft/wire/client';
 import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';
 import { portWire } from './port.js';
 import { FramedSocket, type Hello, socketWire } from './socket.js';

@@ -1,8 +1,8 @@
 /** Connections for the CLI, which uses a directory's member but never runs it. */
 import type { Socket } from 'node:net';
+import { releaseNumber } from '@raft/base/helpers';
 import { type Client, localClient } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
-import { releaseNumber } from '@raft/core/internal';
 import { readRecord } from '../directory/record.js';
 import { connectTo } from './address.js';
 import { localDial } from './dial.js';

@@ -5,11 +5,11 @@
  */
 
 import type { Socket } from 'node:net';
+import { isBinaryFrame } from '@raft/base/client-protocol';
+import type { MachineCode } from '@raft/base/helpers';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientConnection, ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
-import type { MachineCode } from '@raft/core/internal';
-import { isBinaryFrame } from '@raft/wire/client';
 import { GrpcReader, grpcPrefixBytes, writeGrpcPrefix } from '@raft/wire/grpc';
 import type { Profile } from '../directory/profile.js';
 

@@ -1,3 +1,4 @@
+import { notedLossOf, queryFailure, withJsonReason } from '@raft/base/helpers';
 import {
   type ApplyOptions,
   type ApplyResult,
@@ -8,7 +9,6 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
-import { notedLossOf, queryFailure, withJsonReason } from '@raft/core/internal';
 import { sendHeldWrites } from '@raft/kv/internal';
 import { codecsOf, type MachineCall, type MachineResult, type Packed, pack, unpack } from './messages.js';
 import { type AskCluster, explained } from './not-deployed.js';

@@ -1,16 +1,6 @@
 import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import {
-  type AppliedEntry,
-  CommandRejected,
-  type EntryContext,
-  RaftError,
-  type SnapshotContext,
-  type StateMachine,
-  type WatchContext,
-  type Watcher,
-} from '@raft/core';
-import {
   applicationVersionOf,
   type CallName,
   type CommandNeeds,
@@ -34,7 +24,17 @@ import {
   UnknownCommand,
   validateWith,
   wakeTimeOf,
-} from '@raft/core/internal';
+} from '@raft/base/helpers';
+import {
+  type AppliedEntry,
+  CommandRejected,
+  type EntryContext,
+  RaftError,
+  type SnapshotContext,
+  type StateMachine,
+  type WatchContext,
+  type Watcher,
+} from '@raft/core';
 import {
   codecsOf,
   type MachineCodecs,

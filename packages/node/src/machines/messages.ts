@@ -1,6 +1,7 @@
 /** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
+
+import { encodeExactly } from '@raft/base/helpers';
 import { type Codec, jsonCodec, RaftError } from '@raft/core';
-import { encodeExactly } from '@raft/core/internal';
 
 export interface MachineCall {
   readonly type: 'machine';

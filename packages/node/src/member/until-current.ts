@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { stopwatch } from '@raft/base/helpers';
 import type { RaftNode } from '@raft/core';
-import { stopwatch } from '@raft/wire/client';
 
 const attemptMs = 1_000;
 const reportAfterMs = 3_000;

@@ -1,7 +1,7 @@
+import type { NodeStatus } from '@raft/base/client-protocol';
+import { Emitter, setTimer } from '@raft/base/helpers';
 import type { Client } from '@raft/client/carrier';
 import { type Logger, RaftError, type RaftEvent } from '@raft/core';
-import { Emitter } from '@raft/core/internal';
-import { type NodeStatus, setTimer } from '@raft/wire/client';
 import type { ServiceSource } from './api.js';
 
 /** Keeps the member subscribed to the events that this process listens for, across connections. */

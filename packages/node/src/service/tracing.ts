@@ -1,8 +1,9 @@
 /** The application's OpenTelemetry SDK exists only in its own thread, so all spans are created there. */
+
+import type { NodeStatus } from '@raft/base/client-protocol';
+import { lateLoad } from '@raft/base/helpers';
 import type { Client } from '@raft/client/carrier';
 import { isRetryable, type Logger, type SpanEnd, type TracedStep } from '@raft/core';
-import { lateLoad } from '@raft/core/internal';
-import type { NodeStatus } from '@raft/wire/client';
 
 /** Work that the member's thread has done: the steps of commands, or a task such as an election. */
 export interface MemberSpans {

@@ -1,5 +1,5 @@
+import { onAbort } from '@raft/base/helpers';
 import { type CallOptions, defaultTuning, RaftError, type WatchBatch } from '@raft/core';
-import { onAbort } from '@raft/core/internal';
 import type { KvNode } from '@raft/kv';
 import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';

@@ -1,6 +1,6 @@
+import { callMethod } from '@raft/base/client-protocol';
 import type { RaftEvent, RaftEventType } from '@raft/core';
 import type { Instrumentation } from '@raft/observability';
-import { callMethod } from '@raft/wire/client';
 import type { ServiceSource } from '../service/api.js';
 import type { Member } from './member.js';
 import type { VirtualTime } from './virtual-time.js';

@@ -1,5 +1,5 @@
+import { type Holding, Holdings } from '@raft/base/helpers';
 import { type Clock, RaftError, type Timer } from '@raft/core';
-import { type Holding, Holdings } from '@raft/core/internal';
 import type { VirtualTime } from './virtual-time.js';
 
 /** One run of a simulated process, from its start to its stop or crash: its clock, its holdings, and what it can do. */

@@ -1,5 +1,5 @@
+import { LostTime } from '@raft/base/helpers';
 import type { HealthFinding, RaftNode } from '@raft/core';
-import { LostTime } from '@raft/core/internal';
 import { lateHeartbeatMs, sharedNow, type ThreadData, timeOf } from './protocol.js';
 
 const stalledAfterMs = 2_000;

@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import type { AdminServer } from '@raft/admin-http';
+import { lateLoad } from '@raft/base/helpers';
 import type { ConfiguredNode } from '@raft/config';
 import { describeConfig } from '@raft/config/internal';
 import { forOperators } from '@raft/config/words';
-import { lateLoad } from '@raft/core/internal';
 import type { FramedSocket } from '../local/socket.js';
 
 /** The admin API records events and samples, so it is closed when nobody has used it for this long. */

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import type { MessagePort } from 'node:worker_threads';
+import { isTooOld, tooOldError } from '@raft/base/helpers';
 import { ClientServer } from '@raft/client-server';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError } from '@raft/core';
-import { isTooOld, tooOldError } from '@raft/core/internal';
 import { leastVersion } from '@raft/kv/internal';
 import { conflictWithRunning, servesMore } from '../directory/conflicts.js';
 import type { Profile } from '../directory/profile.js';

@@ -1,10 +1,10 @@
 /** The messages between the application's thread (the *host*) and the thread that `joinCluster` starts. */
 
 import type { MessagePort } from 'node:worker_threads';
+import type { MachineCode } from '@raft/base/helpers';
+import { realNow } from '@raft/base/helpers';
 import type { ClientTls } from '@raft/client';
 import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
-import type { MachineCode } from '@raft/core/internal';
-import { realNow } from '@raft/wire/client';
 import type { Profile } from '../directory/profile.js';
 import type { Hello } from '../local/socket.js';
 import type { MachineLocation, Machines } from '../machines/source.js';

@@ -1,12 +1,12 @@
 // @module-tag variant
 
-import { parentMemoryLimitBytes } from '@raft/core/internal';
+import { parentMemoryLimitBytes } from '@raft/base/helpers';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
 import { newFolder, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
 
-vi.mock('@raft/core/internal', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
+vi.mock('@raft/base/helpers', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
 
 it.each([
   [256, undefined, ['8MiB']],

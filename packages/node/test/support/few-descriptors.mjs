@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { get } from 'node:http';
+import { clientProtocol } from '@raft/base/client-protocol';
 import { queue } from '@raft/coordination';
-import { clientProtocol } from '@raft/wire/client';
 import { embeddedMember } from '../../../../tooling/vitest/embedded-member.mjs';
 
 const [feature, dir, port, adminPort, spare] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-import { isLoopbackHost } from '@raft/core/extensions';
+import { isLoopbackHost } from '@raft/base/helpers';
 
 /** @internal The fewest characters of a token or password that is accepted from beyond loopback. */
 export const minSecretLength = 16;

@@ -1,5 +1,5 @@
+import { checkLibrary } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { checkLibrary } from '@raft/core/extensions';
 import type { MaybePromise } from '@raft/core/storage';
 import type { LoadedDriver, SqliteDriver } from '../driver.js';
 import { loadBetterSqlite3 } from './better-sqlite3.js';

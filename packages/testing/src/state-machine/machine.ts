@@ -1,3 +1,4 @@
+import { hasConcurrentSnapshot, startStream } from '@raft/base/helpers';
 import {
   type AppliedEntry,
   CommandRejected,
@@ -5,7 +6,6 @@ import {
   type SnapshotContext,
   type StateMachine,
 } from '@raft/core';
-import { hasConcurrentSnapshot, startStream } from '@raft/core/internal';
 import { canonical } from '../linearizability/canonical.js';
 import type { Host } from '../simulator/model.js';
 import type { SimulatedMachine, SimulatedProcess } from '../simulator/run.js';

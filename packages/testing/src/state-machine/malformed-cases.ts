@@ -1,4 +1,3 @@
-import { type Codec, RaftError, type StateMachine } from '@raft/core';
 import {
   commandTypeOf,
   commandTypesOf,
@@ -6,7 +5,8 @@ import {
   neededVersionOf,
   validateWith,
   wakeTimeOf,
-} from '@raft/core/internal';
+} from '@raft/base/helpers';
+import { type Codec, RaftError, type StateMachine } from '@raft/core';
 import { display } from '../linearizability/canonical.js';
 import type { Cases, Samples } from './samples.js';
 import { outcome } from './steps.js';

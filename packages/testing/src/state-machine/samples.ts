@@ -1,5 +1,5 @@
+import { encodeExactly } from '@raft/base/helpers';
 import { type Codec, jsonCodec, type SnapshotContext, type StateMachine } from '@raft/core';
-import { encodeExactly } from '@raft/core/internal';
 import { Rng } from '../simulator/engine/random.js';
 import { answersOf } from './answers.js';
 import { pieces, restore } from './restore.js';

@@ -1,6 +1,6 @@
+import { encodeExactly } from '@raft/base/helpers';
 import * as engine from '@raft/core';
 import { jsonCodec } from '@raft/core';
-import { encodeExactly } from '@raft/core/internal';
 import type { Application } from '../simulator/model.js';
 import { runSeed } from '../simulator/run-seed.js';
 import { CheckedMachine, type TaggedCommand } from './machine.js';

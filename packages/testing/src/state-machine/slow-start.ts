@@ -1,6 +1,6 @@
 import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { promiseHooks } from 'node:v8';
-import { startStream } from '@raft/core/internal';
+import { startStream } from '@raft/base/helpers';
 
 /** A state machine may make its commands wait for its capture, so the delay must end by itself. */
 export const maxDelayMs = 250;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { hasConcurrentSnapshot, startStream } from '@raft/base/helpers';
 import { RaftError, type StateMachine } from '@raft/core';
-import { hasConcurrentSnapshot, startStream } from '@raft/core/internal';
 import { EarlyRestore, lateWorkMs } from './restore.js';
 import { type Cases, commandsPerCase, type Samples } from './samples.js';
 import { maxDelayMs, startSlowly, unlessDisturbed } from './slow-start.js';

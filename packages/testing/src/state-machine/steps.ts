@@ -1,6 +1,6 @@
 import { isUint8Array } from 'node:util/types';
+import { digestOf as checkedDigestOf, startStream } from '@raft/base/helpers';
 import { CommandRejected, RaftError, type StateMachine } from '@raft/core';
-import { digestOf as checkedDigestOf, startStream } from '@raft/core/internal';
 import { canonical, display } from '../linearizability/canonical.js';
 import { difference } from './answers.js';
 import { contextOf } from './subject.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { inspect, types } from 'node:util';
+import { laneOf } from '@raft/base/helpers';
 import { EntryBlock, type Message } from '@raft/core';
-import { laneOf } from '@raft/core/internal';
 import { messageIn } from './messages.js';
 import type { TestNode } from './test-node.js';
 

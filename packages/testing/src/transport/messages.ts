@@ -1,5 +1,5 @@
+import type { Lane } from '@raft/base/helpers';
 import { type Configuration, EntryBlock, type Message, type MessageType } from '@raft/core';
-import type { Lane } from '@raft/core/internal';
 
 const times = { clusterTime: 1_234.5, wallTime: 1_700_000_000_000 };
 

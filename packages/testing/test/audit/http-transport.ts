@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { Agent, createServer, request } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
+import { laneOf } from '@raft/base/helpers';
 import type { PeerAddress, Transport, TransportContext } from '@raft/core';
-import { laneOf } from '@raft/core/internal';
 
 /** One request for each message, with `attempts` tries. It has just what the tests of lost connections need. */
 export function httpTransport(port: number, attempts: number): Transport {

@@ -1,4 +1,4 @@
-import type { Lane } from '@raft/core/internal';
+import type { Lane } from '@raft/base/helpers';
 import { raft } from '../../generated/raft.js';
 import { WireEnum } from '../enums.js';
 import { wireLimits } from '../limits.js';

@@ -1,4 +1,4 @@
-import type { Lane } from '@raft/core/internal';
+import type { Lane } from '@raft/base/helpers';
 
 /** A node's size limits; 0 means unspecified. */
 export interface Limits {

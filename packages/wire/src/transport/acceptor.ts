@@ -1,5 +1,5 @@
+import type { Lane } from '@raft/base/helpers';
 import type { Message, PeerAddress, Sender } from '@raft/core';
-import type { Lane } from '@raft/core/internal';
 import { anyNode, type Handshake } from '../handshake/handshake.js';
 import { checkHandshake, type HandshakeResult } from '../handshake/rules.js';
 import type { Connection, ConnectionEvents } from './carrier.js';

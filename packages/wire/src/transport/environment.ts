@@ -1,6 +1,6 @@
+import type { Names } from '@raft/base/helpers';
 import type { Message, PeerAddress, TransportContext } from '@raft/core';
 import type { Circuits } from '@raft/resilience';
-import type { Names } from '../names/names.js';
 import type { Carrier } from './carrier.js';
 import type { Compressor } from './compressor.js';
 import type { LogThrottle } from './log-throttle.js';

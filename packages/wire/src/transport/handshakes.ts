@@ -1,4 +1,4 @@
-import { type Lane, releaseNumber } from '@raft/core/internal';
+import { type Lane, releaseNumber } from '@raft/base/helpers';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
 import { supportedVersions } from '../handshake/handshake.js';

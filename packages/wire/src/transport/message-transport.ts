@@ -1,3 +1,4 @@
+import { Names } from '@raft/base/helpers';
 import {
   type Message,
   type PeerAddress,
@@ -9,7 +10,6 @@ import {
 } from '@raft/core';
 import { type CircuitLimits, type CircuitStatus, Circuits } from '@raft/resilience';
 import { messageEncoder } from '../encoder.js';
-import { Names } from '../names/names.js';
 import { Acceptor } from './acceptor.js';
 import { isWildcard, loopbackFor } from './address.js';
 import { type Carrier, FrameKind } from './carrier.js';

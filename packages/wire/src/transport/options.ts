@@ -1,5 +1,5 @@
+import { isLoopbackHost } from '@raft/base/helpers';
 import { RaftError, type TlsOptions } from '@raft/core';
-import { isLoopbackHost } from '@raft/core/extensions';
 import type { CircuitLimits } from '@raft/resilience';
 import { defaultPeerNames, isPeerName } from './peer-names.js';
 import { protectionProblems } from './protection.js';

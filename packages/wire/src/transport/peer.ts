@@ -1,5 +1,5 @@
+import { type Lane, laneOf } from '@raft/base/helpers';
 import type { AddressProblem, Message, PeerAddress, PeerTransportStats } from '@raft/core';
-import { type Lane, laneOf } from '@raft/core/internal';
 import type { CircuitBreaker } from '@raft/resilience';
 import { familyProblem, nameProblem } from './address-problem.js';
 import type { Environment } from './environment.js';

@@ -1,7 +1,7 @@
 /** The rules for the options that keep others off a transport's port. */
 
+import { isLoopbackHost } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { isLoopbackHost } from '@raft/core/extensions';
 import type { Carrier } from './carrier.js';
 import { isKeyed, type KeySettings, withoutLineEnds } from './keys.js';
 import { verifiesDiallers } from './tls.js';

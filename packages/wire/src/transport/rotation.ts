@@ -1,5 +1,5 @@
+import type { Lane } from '@raft/base/helpers';
 import type { Timer, TransportContext } from '@raft/core';
-import type { Lane } from '@raft/core/internal';
 import { reportCertificateProblems } from './certificate-check.js';
 import type { TransportSettings } from './options.js';
 import { onCredentialsChange } from './tls.js';

@@ -1,5 +1,5 @@
+import { isLoopbackHost } from '@raft/base/helpers';
 import type { TlsOptions, Transport } from '@raft/core';
-import { isLoopbackHost } from '@raft/core/extensions';
 import { ownEntry } from '../../derived.js';
 import { valueAt } from '../../path.js';
 import type { ResolvedConfig } from '../../schema/config.js';

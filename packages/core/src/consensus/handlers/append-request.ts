@@ -1,6 +1,5 @@
-import type { EntryBlock } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { AppendRequest } from '../../contracts/messages.js';
+import type { AppendRequest, EntryBlock } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { commitTo } from '../rules/commit.js';
 import { assertLeaderCompleteness } from '../rules/leader-completeness.js';
 import { onLeaderMessage } from '../rules/leader-contact.js';

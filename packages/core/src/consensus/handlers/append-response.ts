@@ -1,4 +1,4 @@
-import type { AppendResponse } from '../../contracts/messages.js';
+import type { AppendResponse } from '@raft/base';
 import type { Progress } from '../state/progress.js';
 import type { RaftState } from '../state/raft-state.js';
 

@@ -1,4 +1,4 @@
-import type { HeartbeatRequest } from '../../contracts/messages.js';
+import type { HeartbeatRequest } from '@raft/base';
 import { commitTo } from '../rules/commit.js';
 import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';

@@ -1,4 +1,4 @@
-import type { ReadIndexRequest, ReadIndexResponse } from '../../contracts/messages.js';
+import type { ReadIndexRequest, ReadIndexResponse } from '@raft/base';
 import { isConfirmedBy, requestRead } from '../rules/read-index.js';
 import type { RaftState } from '../state/raft-state.js';
 

@@ -1,4 +1,4 @@
-import type { SnapshotRequest } from '../../contracts/messages.js';
+import type { SnapshotRequest } from '@raft/base';
 import { hasSnapshotEntries, respondToSnapshot } from '../rules/install-snapshot.js';
 import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';

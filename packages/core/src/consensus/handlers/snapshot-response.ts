@@ -1,4 +1,4 @@
-import type { SnapshotResponse } from '../../contracts/messages.js';
+import type { SnapshotResponse } from '@raft/base';
 import type { RaftState } from '../state/raft-state.js';
 
 /** A follower requests the next chunk, or has installed the snapshot and can receive entries again. */

@@ -1,4 +1,4 @@
-import type { ConsensusMessage } from '../../contracts/messages.js';
+import type { ConsensusMessage } from '@raft/base';
 import type { RaftState } from '../state/raft-state.js';
 
 /**

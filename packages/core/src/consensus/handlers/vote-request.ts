@@ -1,4 +1,4 @@
-import type { VoteRequest } from '../../contracts/messages.js';
+import type { VoteRequest } from '@raft/base';
 import { quorumContact } from '../rules/check-quorum.js';
 import { backOff } from '../rules/election-backoff.js';
 import { giveWay } from '../rules/peer-down.js';

@@ -1,4 +1,4 @@
-import type { VoteResponse } from '../../contracts/messages.js';
+import type { VoteResponse } from '@raft/base';
 import { settleElection } from '../rules/election.js';
 import type { RaftState } from '../state/raft-state.js';
 

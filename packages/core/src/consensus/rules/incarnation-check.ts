@@ -1,4 +1,4 @@
-import type { ConsensusMessage } from '../../contracts/messages.js';
+import type { ConsensusMessage } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import type { PeerIdentity } from '../state/peer-identity.js';
 import type { RaftState } from '../state/raft-state.js';

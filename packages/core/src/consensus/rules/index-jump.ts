@@ -1,4 +1,4 @@
-import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { SnapshotMetadata } from '@raft/base';
 import { restoredIndexOf } from '../../log/origin.js';
 import type { RaftState } from '../state/raft-state.js';
 import { commitTo } from './commit.js';

@@ -1,4 +1,4 @@
-import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/messages.js';
+import type { SnapshotMetadata, SnapshotResponse } from '@raft/base';
 import type { RaftState } from '../state/raft-state.js';
 import { commitTo } from './commit.js';
 

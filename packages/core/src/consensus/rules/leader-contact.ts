@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import type { RaftState } from '../state/raft-state.js';
 import { becomeFollower } from './roles.js';
 

@@ -1,4 +1,4 @@
-import type { HeartbeatResponse } from '../../contracts/messages.js';
+import type { HeartbeatResponse } from '@raft/base';
 import type { Progress } from '../state/progress.js';
 import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';

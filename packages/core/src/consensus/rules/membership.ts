@@ -1,5 +1,5 @@
-import type { Configuration, Member } from '../../contracts/configuration.js';
-import { EntryType } from '../../contracts/entry-block.js';
+import type { Configuration, Member } from '@raft/base';
+import { EntryType } from '@raft/base';
 import { byId, encodeConfiguration } from '../../log/configuration.js';
 import type { Leadership } from '../state/leader-state.js';
 import { majority } from '../state/quorum.js';

@@ -1,5 +1,6 @@
-import { blockHeaderBytes, EntryBlock, entrySize, type Proposal } from '../../contracts/entry-block.js';
-import type { AppendRequest } from '../../contracts/messages.js';
+import type { AppendRequest } from '@raft/base';
+import { EntryBlock, type Proposal } from '@raft/base';
+import { blockHeaderBytes, entrySize } from '@raft/base/helpers';
 import { takeBlocks } from '../../log/block-cache.js';
 import type { Leadership } from '../state/leader-state.js';
 import type { Progress } from '../state/progress.js';

@@ -1,4 +1,4 @@
-import type { EntryBlock } from '../../contracts/entry-block.js';
+import type { EntryBlock } from '@raft/base';
 import type { LogPosition } from '../../log/terms.js';
 import type { RaftState } from '../state/raft-state.js';
 import { appendToLog } from './replication.js';

@@ -1,4 +1,4 @@
-import { EntryType } from '../../contracts/entry-block.js';
+import { EntryType } from '@raft/base';
 import { Leadership } from '../state/leader-state.js';
 import type { RaftState } from '../state/raft-state.js';
 import { abandonReads } from './read-index.js';

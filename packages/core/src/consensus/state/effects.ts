@@ -1,11 +1,11 @@
-import type { Role } from '../../contracts/configuration.js';
-import type { EntryBlock } from '../../contracts/entry-block.js';
 import type {
   ConsensusMessage,
+  EntryBlock,
+  Role,
   SnapshotMetadata,
   SnapshotRequest,
   SnapshotResponse,
-} from '../../contracts/messages.js';
+} from '@raft/base';
 import type { LogPosition } from '../../log/terms.js';
 
 /** Term and vote (§5). They are stored as one record, so they are always updated together. */

@@ -1,5 +1,4 @@
-import type { Member } from '../../contracts/configuration.js';
-import type { AppendRequest } from '../../contracts/messages.js';
+import type { AppendRequest, Member } from '@raft/base';
 import { CommitNotice } from './commit-notice.js';
 import type { ReplicaOptions } from './options.js';
 import { type PeerIdentity, parseBootId } from './peer-identity.js';

@@ -1,5 +1,4 @@
-import type { RaftTuning } from '../../api/tuning.js';
-import type { Random } from '../../contracts/clock.js';
+import type { RaftTuning, Random } from '@raft/base';
 
 type ConsensusTuning = Pick<
   RaftTuning,

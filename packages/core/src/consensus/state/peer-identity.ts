@@ -1,4 +1,4 @@
-import type { Sender } from '../../contracts/transport.js';
+import type { Sender } from '@raft/base';
 
 /** The sender of a message: its node id, incarnation and boot (one run of its process). */
 export interface PeerIdentity {

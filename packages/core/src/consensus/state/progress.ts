@@ -1,4 +1,4 @@
-import type { EntryBlock } from '../../contracts/entry-block.js';
+import type { EntryBlock } from '@raft/base';
 
 /** One unacknowledged append. */
 interface Flight {

@@ -1,4 +1,4 @@
-import type { Configuration } from '../../contracts/configuration.js';
+import type { Configuration } from '@raft/base';
 
 /** The smallest size at which any two sets of voters overlap. */
 export function majority(voters: number): number {

@@ -1,5 +1,4 @@
-import type { Configuration, Member, Role } from '../../contracts/configuration.js';
-import type { ConsensusMessage, SnapshotMetadata } from '../../contracts/messages.js';
+import type { Configuration, ConsensusMessage, Member, Role, SnapshotMetadata } from '@raft/base';
 import { isLearner, isVoter, memberOf } from '../../log/configuration.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { ClusterClock } from './cluster-clock.js';

@@ -1,4 +1,4 @@
-import type { Configuration } from '../../contracts/configuration.js';
+import type { Configuration } from '@raft/base';
 import { quorumValue } from './quorum.js';
 
 /** The origin of a read index request: this node or a peer. */

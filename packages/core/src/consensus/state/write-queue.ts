@@ -1,5 +1,4 @@
-import type { EntryBlock } from '../../contracts/entry-block.js';
-import type { ConsensusMessage, SnapshotMetadata } from '../../contracts/messages.js';
+import type { ConsensusMessage, EntryBlock, SnapshotMetadata } from '@raft/base';
 import type { LogPosition } from '../../log/terms.js';
 import type { HardState, LogWrite, OutgoingMessage } from './effects.js';
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../../contracts/clock.js';
+import type { Clock } from '@raft/base';
 
 /** How long the entries of one block may block the event loop. A pause within a block costs more than a pause between two blocks. */
 const blockSliceMs = 20;

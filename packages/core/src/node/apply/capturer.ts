@@ -1,14 +1,11 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { InstanceChecks } from '../../contracts/machine-hooks.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
+import type { StateMachine } from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { InstanceChecks } from '@raft/base/helpers';
+import { hasConcurrentSnapshot, isMethod, isPromiseLike, startStream } from '@raft/base/helpers';
 import { markCheckpoint } from '../../disk/checkpoint.js';
 import { joinState } from '../../disk/snapshot-format.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { chunksOf } from '../../util/chunks.js';
-import { isMethod } from '../../util/optional-methods.js';
-import { isPromiseLike } from '../../util/promise-like.js';
-import { startStream } from '../../util/start-stream.js';
-import { hasConcurrentSnapshot } from '../config/machine-values.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { SnapshotMethodError } from './machine-errors.js';
 

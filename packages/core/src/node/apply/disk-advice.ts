@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 
 /** The error codes with which Node, better-sqlite3 and LevelDB report a full or failing disk. */
 const diskCodes = /^(ENOSPC|EDQUOT|EFBIG|EIO|EROFS|SQLITE_FULL|SQLITE_IOERR\w*|LEVEL_IO_ERROR)$/;

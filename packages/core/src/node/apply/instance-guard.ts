@@ -1,6 +1,6 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { InstanceChecks } from '../../contracts/machine-hooks.js';
-import { isMethod } from '../../util/optional-methods.js';
+import { RaftError } from '@raft/base';
+import type { InstanceChecks } from '@raft/base/helpers';
+import { isMethod } from '@raft/base/helpers';
 import { RestoreStream } from '../../util/restore-stream.js';
 import type { NodeOptions } from '../context/context.js';
 

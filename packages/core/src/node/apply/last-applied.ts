@@ -1,5 +1,5 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { Storage } from '../../contracts/storage.js';
+import type { Storage } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { isCheckpoint } from '../../disk/checkpoint.js';
 import { inheritedEndKey } from '../../disk/keys.js';
 import type { StoredState } from '../../disk/load.js';

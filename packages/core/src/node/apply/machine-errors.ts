@@ -1,7 +1,6 @@
-import { CommandRejected, RaftError } from '../../contracts/errors.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
-import { partThatThrew } from '../../util/failed-part.js';
-import { isMethod } from '../../util/optional-methods.js';
+import type { StateMachine } from '@raft/base';
+import { CommandRejected, RaftError } from '@raft/base';
+import { isMethod, partThatThrew } from '@raft/base/helpers';
 import { diskAdvice } from './disk-advice.js';
 
 /** A call of one of the state machine's methods, as an error names it. */

@@ -1,23 +1,28 @@
-import type { LogEntry } from '../../contracts/entry-block.js';
-import { CommandRejected, RaftError } from '../../contracts/errors.js';
-import type { OwnCall } from '../../contracts/machine-hooks.js';
-import type { SnapshotMetadata } from '../../contracts/messages.js';
-import type { EntryContext } from '../../contracts/state-machine.js';
+import type { EntryContext, LogEntry, SnapshotMetadata } from '@raft/base';
+import { CommandRejected, RaftError } from '@raft/base';
+import type { OwnCall } from '@raft/base/helpers';
+import {
+  checkDigest,
+  checkPartVersions,
+  commandTypeOf,
+  digestOf,
+  having,
+  isMethod,
+  isPromiseLike,
+  sharesMemory,
+  UnknownCommand,
+  wakeTimeOf,
+  wholeMachine,
+} from '@raft/base/helpers';
 import { restoreContext } from '../../disk/snapshot-format.js';
 import { decodeControl } from '../../log/control-entry.js';
 import type { LogPosition } from '../../log/terms.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
-import { having, isMethod } from '../../util/optional-methods.js';
-import { isPromiseLike } from '../../util/promise-like.js';
-import { UnknownCommand } from '../../util/unknown-command.js';
-import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
-import { commandTypeOf, wholeMachine } from '../config/machine-code.js';
-import { checkDigest, digestOf, wakeTimeOf } from '../config/machine-values.js';
+import { checkApplicationVersion } from '../config/application-version.js';
 import { lacksCommand } from '../config/node-code.js';
 import type { NodeOptions } from '../context/context.js';
 import { Outcomes, sortedOutcomeOf } from '../divergence/outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome } from '../divergence/own-calls.js';
-import { sharesMemory } from '../encoding/codecs.js';
 import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
 import { type SlowCalls, slowCallMs } from '../telemetry/slow-calls.js';

@@ -1,5 +1,5 @@
-import { EntryType } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
+import { EntryType, RaftError } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 import { streamEither } from '../../disk/checkpoint.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { StoredState } from '../../disk/load.js';
@@ -7,7 +7,6 @@ import { splitState } from '../../disk/snapshot-format.js';
 import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
-import { isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
 import { callAtStart } from './disk-advice.js';

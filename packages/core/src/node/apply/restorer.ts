@@ -1,4 +1,4 @@
-import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { SnapshotMetadata } from '@raft/base';
 import { splitState } from '../../disk/snapshot-format.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Sessions } from '../../sessions/sessions.js';

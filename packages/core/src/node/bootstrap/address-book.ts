@@ -1,6 +1,5 @@
+import type { Configuration, PeerAddress } from '@raft/base';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Configuration } from '../../contracts/configuration.js';
-import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isAddress, isDialable } from '../../log/member-checks.js';
 import { isLoopback } from '../../util/loopback.js';

@@ -1,5 +1,5 @@
-import type { BootstrapRecord } from '../../contracts/discovery.js';
-import { RaftError } from '../../contracts/errors.js';
+import type { BootstrapRecord } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 

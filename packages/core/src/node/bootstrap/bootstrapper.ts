@@ -1,6 +1,4 @@
-import type { Discovery } from '../../contracts/discovery.js';
-import type { Message } from '../../contracts/messages.js';
-import type { PeerAddress, Sender } from '../../contracts/transport.js';
+import type { Discovery, Message, PeerAddress, Sender } from '@raft/base';
 import type { Identity } from '../../disk/identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';

@@ -1,11 +1,9 @@
 import { setMaxListeners } from 'node:events';
-import type { Timer } from '../../contracts/clock.js';
-import type { DiscoveredNode, Discovery, DiscoveryChange } from '../../contracts/discovery.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { DiscoveredNode, Discovery, DiscoveryChange, PeerAddress, Timer } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { having } from '@raft/base/helpers';
 import { byId } from '../../log/configuration.js';
 import { isLoopback } from '../../util/loopback.js';
-import { having } from '../../util/optional-methods.js';
 import { endsInTime, ignoringFailure } from '../../util/release.js';
 import type { NodeContext } from '../context/context.js';
 import type { Place } from '../loop/peer-payloads.js';

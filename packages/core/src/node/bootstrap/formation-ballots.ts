@@ -1,5 +1,4 @@
-import type { FormationMessage, FormationProposal } from '../../contracts/messages.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { FormationMessage, FormationProposal, PeerAddress } from '@raft/base';
 
 /**
  * Bootstrap proposals are ordered by id, so that nodes can abandon one that cannot succeed for a later one:

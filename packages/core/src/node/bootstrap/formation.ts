@@ -1,10 +1,7 @@
+import type { Configuration, FormationMessage, FormationProposal, Member, PeerAddress, Timer } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Timer } from '../../contracts/clock.js';
-import type { Configuration, Member } from '../../contracts/configuration.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { FormationMessage, FormationProposal } from '../../contracts/messages.js';
-import type { PeerAddress } from '../../contracts/transport.js';
 import { formationKey } from '../../disk/keys.js';
 import { encodeRecord, readRecord } from '../../disk/record.js';
 import { isVoter, votersOnly } from '../../log/configuration.js';

@@ -1,4 +1,4 @@
-import type { DiscoveredNode } from '../../contracts/discovery.js';
+import type { DiscoveredNode } from '@raft/base';
 import { otherNodeIn } from '../../util/released-wording.js';
 import type { Place } from '../loop/peer-payloads.js';
 

@@ -1,4 +1,4 @@
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { PeerAddress } from '@raft/base';
 import { byId } from '../../log/configuration.js';
 
 /**

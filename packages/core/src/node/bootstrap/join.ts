@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import { RaftError } from '../../contracts/errors.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
 import { isLoopback } from '../../util/loopback.js';

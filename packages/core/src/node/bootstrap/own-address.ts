@@ -1,4 +1,4 @@
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { PeerAddress } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable } from '../../log/member-checks.js';
 import { isLoopback } from '../../util/loopback.js';

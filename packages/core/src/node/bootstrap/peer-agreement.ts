@@ -1,5 +1,4 @@
-import type { ClusterWarning } from '../../api/types.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { ClusterWarning, PeerAddress } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import { backupAdvice } from '../../util/advice.js';
 import { saysOtherCluster } from '../../util/released-wording.js';

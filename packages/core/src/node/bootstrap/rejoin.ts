@@ -1,11 +1,11 @@
+import { RaftError } from '@raft/base';
+import type { EventListener } from '@raft/base/helpers';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { backupAdvice } from '../../util/advice.js';
 import { originOf } from '../identity/admission-server.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
-import type { EventListener } from '../loop/emitter.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { Place, RejoinRequest, RejoinResponse } from '../loop/peer-payloads.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';

@@ -1,6 +1,6 @@
-import type { Discovery, DiscoveryDescription } from '../../contracts/discovery.js';
+import type { Discovery, DiscoveryDescription } from '@raft/base';
+import { having } from '@raft/base/helpers';
 import { isLoopback, isRemote } from '../../util/loopback.js';
-import { having } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 import type { Place } from '../loop/peer-payloads.js';
 import type { BootstrapGuard } from './bootstrap-guard.js';

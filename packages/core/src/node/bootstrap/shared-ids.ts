@@ -1,5 +1,5 @@
+import type { Sender } from '@raft/base';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Sender } from '../../contracts/transport.js';
 import { isAddress } from '../../log/member-checks.js';
 import { copyPage } from '../../util/advice.js';
 import type { NodeContext } from '../context/context.js';

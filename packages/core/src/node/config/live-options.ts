@@ -1,10 +1,5 @@
-import {
-  defaultTuning,
-  type OptionChange,
-  type OptionChanges,
-  type RaftTuning,
-  tuningEntries,
-} from '../../api/tuning.js';
+import { defaultTuning, type OptionChange, type OptionChanges, type RaftTuning } from '@raft/base';
+import { tuningEntries } from '@raft/base/helpers';
 import { invalidOptions, type RaftNodeOptions, type ResolvedOptions, resolveOptions } from './options.js';
 
 /** A node's options as one shared object. Run-time changes are made in place, so every component sees them. */

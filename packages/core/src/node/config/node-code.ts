@@ -1,7 +1,6 @@
-import type { CommandTypes, MachineCode, MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
-import { isMethod } from '../../util/optional-methods.js';
-import { machineCodeOf, wholeMachine } from './machine-code.js';
+import type { StateMachine } from '@raft/base';
+import type { CommandTypes, MachineCode, MachineHooks, PartVersions } from '@raft/base/helpers';
+import { isMethod, machineCodeOf, wholeMachine } from '@raft/base/helpers';
 
 type AnyMachine = StateMachine<never, unknown, never, unknown>;
 

@@ -1,10 +1,7 @@
+import type { Clock, Logger, Storage, Transport } from '@raft/base';
+import type { Emitter } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Storage } from '../../contracts/storage.js';
-import type { Transport } from '../../contracts/transport.js';
 import type { ResolvedOptions } from '../config/options.js';
-import type { Emitter } from '../loop/emitter.js';
 import type { Observers } from '../loop/observers.js';
 
 /** A node's options. Most components do not depend on the types of its commands, results, queries and answers. */

@@ -1,9 +1,8 @@
+import type { EntryContext } from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { Trials } from '@raft/base/helpers';
+import { having, wholeMachine } from '@raft/base/helpers';
 import type { Time } from '../../consensus/state/options.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { Trials } from '../../contracts/machine-hooks.js';
-import type { EntryContext } from '../../contracts/state-machine.js';
-import { having } from '../../util/optional-methods.js';
-import { wholeMachine } from '../config/machine-code.js';
 import type { TrialResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { TrialResults } from './trial-results.js';

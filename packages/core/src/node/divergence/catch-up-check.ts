@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { majority } from '../../consensus/state/quorum.js';
-import { RaftError } from '../../contracts/errors.js';
 import type { Digests } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { agreeing, type DivergenceParts, stopDiverged } from './divergence.js';

@@ -1,7 +1,7 @@
+import { RaftError } from '@raft/base';
+import { wholeMachine } from '@raft/base/helpers';
 import { majority } from '../../consensus/state/quorum.js';
-import { RaftError } from '../../contracts/errors.js';
 import { replaceAdvice } from '../../util/advice.js';
-import { wholeMachine } from '../config/machine-code.js';
 import type { Finding, Part, StateHash } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { DifferingMembers } from './differing-members.js';

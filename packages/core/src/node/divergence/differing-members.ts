@@ -1,4 +1,4 @@
-import type { HealthFinding } from '../../api/health.js';
+import type { HealthFinding } from '@raft/base';
 import type { Difference } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../../contracts/clock.js';
+import type { Clock } from '@raft/base';
 
 /** A period is at least this many times as long as a digest takes. */
 const periodPerDigest = 20;

@@ -1,6 +1,6 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
+import { wholeMachine } from '@raft/base/helpers';
 import { replaceAdvice } from '../../util/advice.js';
-import { wholeMachine } from '../config/machine-code.js';
 import type { NodeContext } from '../context/context.js';
 import type { ReplayGuard } from './replay-guard.js';
 

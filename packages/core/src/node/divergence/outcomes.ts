@@ -1,4 +1,4 @@
-import { withoutParsing } from '../../util/json-text.js';
+import { withoutParsing } from '@raft/base/helpers';
 
 /** The number of recent entries whose outcomes are kept. It must be a power of two. */
 const capacity = 65_536;

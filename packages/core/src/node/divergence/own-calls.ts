@@ -1,5 +1,5 @@
-import { CommandRejected } from '../../contracts/errors.js';
-import type { OwnCall } from '../../contracts/machine-hooks.js';
+import { CommandRejected } from '@raft/base';
+import type { OwnCall } from '@raft/base/helpers';
 
 export const rejectedOutcome = 1;
 

@@ -1,12 +1,11 @@
-import { EntryType, type LogEntry } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
+import { EntryType, type LogEntry, RaftError } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 import { divergedKey } from '../../disk/keys.js';
 import { setRecord } from '../../disk/record.js';
 import { type ReplayRecord, readReplayRecords, removeReplayRecords } from '../../disk/replay-records.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { LogPosition } from '../../log/terms.js';
 import type { Sessions } from '../../sessions/sessions.js';
-import { isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
 import type { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection } from './own-calls.js';

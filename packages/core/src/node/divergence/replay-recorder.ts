@@ -1,5 +1,5 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { BatchOp } from '../../contracts/storage.js';
+import type { BatchOp } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { OutcomeList } from '../../disk/outcome-list.js';
 import { type PackedReplayRecord, removeReplayRecords, setReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';

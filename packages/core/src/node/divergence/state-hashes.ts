@@ -1,8 +1,7 @@
 import { crc32 } from 'node:zlib';
-import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
-import { isMethod } from '../../util/optional-methods.js';
-import { digestOf } from '../config/machine-values.js';
+import type { StateMachine } from '@raft/base';
+import { type EntryBlock, EntryType, type LogEntry } from '@raft/base';
+import { digestOf, isMethod } from '@raft/base/helpers';
 import type { StateHash } from '../loop/peer-payloads.js';
 import { DigestSchedule } from './digest-schedule.js';
 

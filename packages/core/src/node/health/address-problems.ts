@@ -1,5 +1,5 @@
-import type { AddressProblem, Transport } from '../../contracts/transport.js';
-import { having } from '../../util/optional-methods.js';
+import type { AddressProblem, Transport } from '@raft/base';
+import { having } from '@raft/base/helpers';
 
 export interface AddressProblemParts {
   readonly transport: Transport;

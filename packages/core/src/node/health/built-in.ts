@@ -1,4 +1,4 @@
-import type { HealthFinding } from '../../api/health.js';
+import type { HealthFinding } from '@raft/base';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import type { DifferingMembers } from '../divergence/differing-members.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';

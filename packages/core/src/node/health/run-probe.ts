@@ -1,7 +1,6 @@
-import type { HealthCheck, HealthFinding, HealthLevel, HealthProbe } from '../../api/health.js';
-import type { Clock } from '../../contracts/clock.js';
-import { RaftError } from '../../contracts/errors.js';
-import { shown } from '../../contracts/shown.js';
+import type { Clock, HealthCheck, HealthFinding, HealthLevel, HealthProbe } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { shown } from '@raft/base/helpers';
 
 /** A round leaves out a built-in check whose `applies` is false, so that it costs the nodes without its feature nothing. */
 export type BuiltInProbe = HealthProbe & { readonly applies?: () => boolean };

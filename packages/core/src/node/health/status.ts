@@ -1,5 +1,4 @@
-import type { HealthCheck, HealthStatus } from '../../api/health.js';
-import type { ClusterInfo, NodeState } from '../../api/types.js';
+import type { ClusterInfo, HealthCheck, HealthStatus, NodeState } from '@raft/base';
 import type { HealthResults } from './monitor.js';
 
 export interface StatusParts {

@@ -1,4 +1,4 @@
-import type { HealthLevel } from '../../api/health.js';
+import type { HealthLevel } from '@raft/base';
 
 export interface Thresholds {
   readonly unhealthyThreshold: number;

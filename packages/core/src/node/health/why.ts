@@ -1,7 +1,6 @@
-import type { NodeState } from '../../api/types.js';
+import type { NodeState, RaftError } from '@raft/base';
 import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit-stall.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
-import type { RaftError } from '../../contracts/errors.js';
 import { backupAdvice, recoverAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import { removalAdvice } from '../bootstrap/search.js';

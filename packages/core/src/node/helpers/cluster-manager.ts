@@ -1,5 +1,5 @@
-import type { MembershipResult, NodeInfo } from '../../api/types.js';
-import { RaftError } from '../../contracts/errors.js';
+import type { MembershipResult, NodeInfo } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { AddNodeOptions, MembershipOptions } from '../membership/membership.js';
 import type { RaftNode } from '../raft-node.js';
 

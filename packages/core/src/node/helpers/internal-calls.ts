@@ -1,6 +1,6 @@
 /** What other packages do to a node. These are no methods, because a user's subclass may have one of any name. */
-import type { FailedCalls } from '../../api/observer.js';
-import { RaftError } from '../../contracts/errors.js';
+import type { FailedCalls } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { NodeParts } from '../node-parts.js';
 import type { ReportingNode } from '../node-status.js';
 

@@ -1,4 +1,4 @@
-import { NoLeaderError, NoQuorumError, NotLeaderError } from '../../contracts/errors.js';
+import { NoLeaderError, NoQuorumError, NotLeaderError } from '@raft/base';
 import { quorumLack } from '../loop/failure-detector.js';
 import type { RaftNode } from '../raft-node.js';
 

@@ -1,7 +1,6 @@
+import type { BatchOp, KeyValue, Sender } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { type PeerIdentity, parseBootId, peerIdentityOf } from '../../consensus/state/peer-identity.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { BatchOp, KeyValue } from '../../contracts/storage.js';
-import type { Sender } from '../../contracts/transport.js';
 import type { Boot } from '../../disk/identity.js';
 import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';
 import { decodeRecord, isCorruption, setRecord } from '../../disk/record.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import { type Boot, type Identity, writeIdentity } from '../../disk/identity.js';
 import type { NodeContext } from '../context/context.js';
 

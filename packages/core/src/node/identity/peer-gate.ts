@@ -1,8 +1,8 @@
+import type { ConsensusMessage, LocalIdentity, Sender } from '@raft/base';
+import type { MessageType } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { ConsensusMessage, MessageType } from '../../contracts/messages.js';
-import type { LocalIdentity, Sender } from '../../contracts/transport.js';
 import type { Boot, Identity } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
 import { AdmissionClient } from './admission-client.js';

@@ -1,13 +1,5 @@
-import type { CallOptions } from '../../api/types.js';
-import {
-  LeadershipLostError,
-  RaftError,
-  type RaftErrorJson,
-  StaleTermError,
-  TimeoutError,
-} from '../../contracts/errors.js';
-import type { CallRequest, CallResponse } from '../../contracts/messages.js';
-import type { Sender } from '../../contracts/transport.js';
+import type { CallOptions, CallRequest, CallResponse, Sender } from '@raft/base';
+import { LeadershipLostError, RaftError, type RaftErrorJson, StaleTermError, TimeoutError } from '@raft/base';
 import { notLeader } from '../loop/error-factories.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import { requestBody } from '../loop/peer-rpc.js';

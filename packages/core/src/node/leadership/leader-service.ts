@@ -1,6 +1,5 @@
-import type { CallOptions } from '../../api/types.js';
-import { EntryType } from '../../contracts/entry-block.js';
-import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
+import type { CallOptions } from '@raft/base';
+import { EntryType, LeadershipLostError, type RaftError, TimeoutError } from '@raft/base';
 import { notLeader } from '../loop/error-factories.js';
 import { AutomaticChanges } from '../membership/automatic-changes.js';
 import { Autopilot, type AutopilotParts } from '../membership/autopilot.js';

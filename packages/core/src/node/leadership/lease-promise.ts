@@ -1,5 +1,4 @@
-import type { Timer } from '../../contracts/clock.js';
-import type { Storage } from '../../contracts/storage.js';
+import type { Storage, Timer } from '@raft/base';
 import { stickinessKey } from '../../disk/keys.js';
 import { encodeRecord, readRecord } from '../../disk/record.js';
 import type { NodeContext } from '../context/context.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import type { Departures } from '../membership/departures.js';
 import type { Membership } from '../membership/membership.js';

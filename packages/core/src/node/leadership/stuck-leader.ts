@@ -1,4 +1,4 @@
-import type { MemberReport } from '../../api/report.js';
+import type { MemberReport } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { hangsMs, type PendingCall, stuckMs } from '../telemetry/machine-calls.js';
 

@@ -1,5 +1,5 @@
-import type { CallOptions } from '../../api/types.js';
-import { TimeoutError } from '../../contracts/errors.js';
+import type { CallOptions } from '@raft/base';
+import { TimeoutError } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { LeadershipTasks } from './tasks.js';
 

@@ -1,4 +1,4 @@
-import type { Timer } from '../../contracts/clock.js';
+import type { Timer } from '@raft/base';
 import { hasQuorum } from '../loop/failure-detector.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { callerNames, newMarker, runMarked } from './call-stack.js';

@@ -1,7 +1,7 @@
-import type { CallOptions, TransferResult } from '../../api/types.js';
+import type { CallOptions, TransferResult } from '@raft/base';
+import { RaftError, TimeoutError } from '@raft/base';
+import { shown } from '@raft/base/helpers';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
-import { RaftError, TimeoutError } from '../../contracts/errors.js';
-import { shown } from '../../contracts/shown.js';
 import { notLeader } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { TaskDrain } from './task-drain.js';

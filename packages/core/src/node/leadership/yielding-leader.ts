@@ -1,5 +1,4 @@
-import type { HealthCheck } from '../../api/health.js';
-import type { MemberReport } from '../../api/report.js';
+import type { HealthCheck, MemberReport } from '@raft/base';
 import type { Autopilot } from '../membership/autopilot.js';
 import { unreachedBy } from '../membership/links.js';
 import { TestEntry } from '../membership/test-entry.js';

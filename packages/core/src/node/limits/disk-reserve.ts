@@ -1,8 +1,6 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { DiskSpace } from '../../contracts/storage.js';
-import { having, isMethod } from '../../util/optional-methods.js';
-import { RecentErrors } from '../../util/recent-errors.js';
-import { sizeText } from '../../util/size-text.js';
+import type { DiskSpace } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { having, isMethod, RecentErrors, sizeText } from '@raft/base/helpers';
 import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';
 

@@ -1,4 +1,4 @@
-import { having } from '../../util/optional-methods.js';
+import { having } from '@raft/base/helpers';
 import type { NodeContext } from '../context/context.js';
 import type { Calls } from '../loop/pending-calls.js';
 

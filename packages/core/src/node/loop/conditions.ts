@@ -1,5 +1,5 @@
-import type { CallOptions } from '../../api/types.js';
-import { RaftError } from '../../contracts/errors.js';
+import type { CallOptions } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { Call, type Calls } from './pending-calls.js';
 
 class Condition extends Call<void> {

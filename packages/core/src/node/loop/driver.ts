@@ -1,14 +1,12 @@
+import type { Clock, ConsensusMessage, Timer, Transport } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
 import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';
 import type { Time } from '../../consensus/state/options.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { ConsensusMessage } from '../../contracts/messages.js';
-import type { Transport } from '../../contracts/transport.js';
 import type { DurableLog, Salvage } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
-import { isMethod } from '../../util/optional-methods.js';
 
 /** What the driver delegates: everything except sending, writing and time. */
 export interface DriverHooks {

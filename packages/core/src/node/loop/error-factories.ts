@@ -1,5 +1,5 @@
+import { NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
-import { NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { MessageLimit } from '../../log/message-limit.js';
 
 /** The reason given to a caller whose command is rejected because the node is near its memory limit. */

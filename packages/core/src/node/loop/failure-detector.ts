@@ -1,8 +1,8 @@
-import type { NodeStatus } from '../../api/types.js';
+import type { Configuration } from '@raft/base';
+import type { NodeStatus } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
 import { stalledForMs } from '../../consensus/rules/check-commit-stall.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Configuration } from '../../contracts/configuration.js';
 
 /**
  * Milliseconds since the last message from member `id`; null if unknown. A leader tracks all members from its election

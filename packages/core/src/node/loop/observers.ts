@@ -1,9 +1,5 @@
-import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
-import { guardCallback } from '../../contracts/guard-callback.js';
-import type { Logger } from '../../contracts/logger.js';
-import { invalidArgument } from '../../util/invalid-argument.js';
-import { having, isMethod } from '../../util/optional-methods.js';
-import { isPromiseLike } from '../../util/promise-like.js';
+import type { Logger, ObservedSpan, Observer, SpanEnd } from '@raft/base';
+import { guardCallback, having, invalidArgument, isMethod, isPromiseLike } from '@raft/base/helpers';
 
 /** The observer methods that return nothing: all except `spanBegan`. */
 type Notification = Exclude<keyof Observer, 'spanBegan'>;

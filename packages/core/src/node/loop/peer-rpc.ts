@@ -1,9 +1,7 @@
+import type { CallRequest, CallResponse, Clock, Transport } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock } from '../../contracts/clock.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { CallRequest, CallResponse } from '../../contracts/messages.js';
-import type { Transport } from '../../contracts/transport.js';
-import { invalidArgument } from '../../util/invalid-argument.js';
 import type { PeerMethods } from './peer-methods.js';
 import type { RequestIds } from './request-ids.js';
 

@@ -1,10 +1,6 @@
-import type { CallOptions } from '../../api/types.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import { type RaftError, TimeoutError } from '../../contracts/errors.js';
-import { shownNumber } from '../../contracts/shown.js';
-import { invalidArgument } from '../../util/invalid-argument.js';
-import { checkSignal } from '../../util/on-abort.js';
-import { RecentErrors } from '../../util/recent-errors.js';
+import type { CallOptions, Clock, Timer } from '@raft/base';
+import { type RaftError, TimeoutError } from '@raft/base';
+import { checkSignal, invalidArgument, RecentErrors, shownNumber } from '@raft/base/helpers';
 
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {

@@ -1,4 +1,4 @@
-import type { Random } from '../../contracts/clock.js';
+import type { Random } from '@raft/base';
 
 /**
  * Request ids for one boot. They start at a random number, so that a response meant for an earlier boot is not mistaken

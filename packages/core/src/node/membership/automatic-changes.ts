@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { type MembershipTarget, rejectionOf, sameIds } from '../../consensus/rules/membership.js';
-import { RaftError } from '../../contracts/errors.js';
 import type { Plan } from './changes.js';
 import { checkVotersWrite, type WriteCheckParts } from './write-check.js';
 

@@ -1,4 +1,4 @@
-import type { Configuration } from '../../contracts/configuration.js';
+import type { Configuration } from '@raft/base';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import type { AutomaticChanges } from './automatic-changes.js';

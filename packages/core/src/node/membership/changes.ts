@@ -1,9 +1,8 @@
-import type { NewMember } from '../../api/types.js';
+import type { Configuration, Member, NewMember } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { shown } from '@raft/base/helpers';
 import type { MembershipTarget } from '../../consensus/rules/membership.js';
 import type { Leadership } from '../../consensus/state/leader-state.js';
-import type { Configuration, Member } from '../../contracts/configuration.js';
-import { RaftError } from '../../contracts/errors.js';
-import { shown } from '../../contracts/shown.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkDialable, checkMember } from '../../log/member-checks.js';
 

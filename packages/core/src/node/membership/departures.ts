@@ -1,5 +1,5 @@
+import { RaftError, TimeoutError } from '@raft/base';
 import { majority } from '../../consensus/state/quorum.js';
-import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { notLeader } from '../loop/error-factories.js';
 import { statusOf } from '../loop/failure-detector.js';

@@ -1,5 +1,4 @@
-import type { MembershipAction } from '../../api/events.js';
-import type { Configuration, Member } from '../../contracts/configuration.js';
+import type { Configuration, Member, MembershipAction } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 
 export interface MembershipChange {

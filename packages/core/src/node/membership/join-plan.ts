@@ -1,7 +1,6 @@
+import type { Configuration, PeerAddress } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
-import type { Configuration } from '../../contracts/configuration.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';
 import { isLoopback, isRemote } from '../../util/loopback.js';

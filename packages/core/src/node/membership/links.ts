@@ -1,4 +1,4 @@
-import type { MemberLink } from '../../api/report.js';
+import type { MemberLink } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import { statusOf } from '../loop/failure-detector.js';
 

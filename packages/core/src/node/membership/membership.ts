@@ -1,11 +1,11 @@
-import type { CallOptions, MembershipResult, NewMember } from '../../api/types.js';
+import type { CallOptions, MembershipResult, NewMember } from '@raft/base';
+import { RaftError, TimeoutError } from '@raft/base';
 import {
   type MembershipRejection,
   type MembershipTarget,
   rejectionOf,
   sameIds,
 } from '../../consensus/rules/membership.js';
-import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
 import { notLeader } from '../loop/error-factories.js';

@@ -1,5 +1,5 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { PeerAddress } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';
 import { backupAdvice } from '../../util/advice.js';

@@ -1,5 +1,5 @@
+import { LeadershipLostError, RaftError } from '@raft/base';
 import type { MembershipRejection } from '../../consensus/rules/membership.js';
-import { LeadershipLostError, RaftError } from '../../contracts/errors.js';
 
 export function leadershipLost(): RaftError {
   return new LeadershipLostError(

@@ -1,4 +1,5 @@
-import type { MemberReport } from '../../api/report.js';
+import type { MemberReport } from '@raft/base';
+import { crowdedVoters, votesInZoneOf } from '@raft/base/helpers';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { AutomaticChanges } from './automatic-changes.js';
 import type { Autopilot } from './autopilot.js';
@@ -6,7 +7,6 @@ import { isAtLimit, newcomersOf, planMoveVote } from './changes.js';
 import { unreachedBy } from './links.js';
 import { TestEntry } from './test-entry.js';
 import type { WriteCheckParts } from './write-check.js';
-import { crowdedVoters, votesInZoneOf } from './zone-risk.js';
 import { isSettled, type MemberFacts, neediest } from './zones.js';
 
 export interface VoteMoverParts extends WriteCheckParts, ContextWith<'peerRpc'> {

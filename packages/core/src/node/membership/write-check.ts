@@ -1,7 +1,7 @@
-import type { CallOptions } from '../../api/types.js';
+import type { CallOptions } from '@raft/base';
+import { type RaftError, TimeoutError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
-import { type RaftError, TimeoutError } from '../../contracts/errors.js';
 import { notLeader } from '../loop/error-factories.js';
 import { silenceOf } from '../loop/failure-detector.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,5 +1,5 @@
+import { votesInZoneOf, type Zones } from '@raft/base/helpers';
 import { majority } from '../../consensus/state/quorum.js';
-import { votesInZoneOf, type Zones } from './zone-risk.js';
 
 /** What the members, this node included, have said about themselves. */
 export interface MemberFacts extends Zones {

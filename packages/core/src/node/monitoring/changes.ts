@@ -1,6 +1,5 @@
-import { EntryType, type LogEntry } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { Codec, EntryContext } from '../../contracts/state-machine.js';
+import type { Codec, EntryContext } from '@raft/base';
+import { EntryType, type LogEntry, RaftError } from '@raft/base';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { decodeControl } from '../../log/control-entry.js';
 import { decodeRequest } from '../../log/session-entry.js';

@@ -1,10 +1,8 @@
-import type { QuorumStatus } from '../../api/events.js';
-import type { ClusterInfo, ClusterWarning, NodeInfo } from '../../api/types.js';
+import type { ClusterInfo, ClusterWarning, Member, NodeInfo, QuorumStatus, Role } from '@raft/base';
+import { plainCopy } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
 import type { Progress } from '../../consensus/state/progress.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Member, Role } from '../../contracts/configuration.js';
-import { plainCopy } from '../../contracts/plain-copy.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';

@@ -1,5 +1,5 @@
+import { crowdedVoters } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
-import { crowdedVoters } from '../membership/zone-risk.js';
 import type { MemberFacts } from '../membership/zones.js';
 
 const lastingMs = 60_000;

@@ -1,4 +1,4 @@
-import type { QuorumStatus } from '../../api/events.js';
+import type { QuorumStatus } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';

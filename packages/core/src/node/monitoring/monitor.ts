@@ -1,5 +1,5 @@
-import type { QuorumStatus } from '../../api/events.js';
-import type { PartVersions } from '../../contracts/machine-hooks.js';
+import type { QuorumStatus } from '@raft/base';
+import type { PartVersions } from '@raft/base/helpers';
 import { coreVersion } from '../../util/version.js';
 import type { Memory } from '../limits/memory-budget.js';
 import type { Introduction } from '../loop/peer-payloads.js';

@@ -1,4 +1,4 @@
-import type { PartVersions } from '../../contracts/machine-hooks.js';
+import type { PartVersions } from '@raft/base/helpers';
 import type { WallOffset } from '../control/clock-proposer.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { Introduction } from '../loop/peer-payloads.js';

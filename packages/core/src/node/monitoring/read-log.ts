@@ -1,8 +1,7 @@
-import type { LogEntry } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
-import { shownNumber } from '../../contracts/shown.js';
+import type { LogEntry } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { invalidArgument, shownNumber } from '@raft/base/helpers';
 import { corruptRecord } from '../../disk/record.js';
-import { invalidArgument } from '../../util/invalid-argument.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 export interface ReadLogOptions {

@@ -1,5 +1,5 @@
-import type { NodeStatus, Stats } from '../../api/types.js';
-import type { DiskSpace } from '../../contracts/storage.js';
+import type { DiskSpace, Stats } from '@raft/base';
+import type { NodeStatus } from '@raft/base/helpers';
 import type { Described } from './cluster-info.js';
 import { clusterInfo } from './cluster-info.js';
 

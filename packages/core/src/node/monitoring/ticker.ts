@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Clock, Timer } from '@raft/base';
 
 /** `lateMs`: the event-loop delay of this tick. */
 export type Tick = (now: number, lateMs: number) => void;

@@ -1,4 +1,4 @@
-import type { Clock } from '../../contracts/clock.js';
+import type { Clock } from '@raft/base';
 
 /** A read whose query did not end in its first time slice. */
 interface LongQuery {

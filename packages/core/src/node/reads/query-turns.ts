@@ -1,7 +1,7 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
+import { isTooLate, lateCheckMs } from '@raft/base/helpers';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import type { Call } from '../loop/pending-calls.js';
-import { isTooLate, lateCheckMs } from '../loop/too-late.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 type Read = Call<never> & IndexWaiter;

@@ -1,6 +1,6 @@
+import type { RaftError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
-import type { RaftError } from '../../contracts/errors.js';
 import type { NodeContext } from '../context/context.js';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call, type Calls } from '../loop/pending-calls.js';

@@ -1,8 +1,6 @@
-import type { ReadOptions } from '../../api/types.js';
-import type { Gate } from '../../contracts/gate.js';
-import { shown, shownNumber } from '../../contracts/shown.js';
-import { consistencyAdvice } from '../../util/call-rules.js';
-import { invalidArgument, toNumber } from '../../util/invalid-argument.js';
+import type { ReadOptions } from '@raft/base';
+import type { Gate } from '@raft/base/helpers';
+import { consistencyAdvice, invalidArgument, shown, shownNumber, toNumber } from '@raft/base/helpers';
 
 type Consistency = NonNullable<ReadOptions['consistency']>;
 

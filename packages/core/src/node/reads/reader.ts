@@ -1,10 +1,7 @@
-import type { CallOptions, ReadResult } from '../../api/types.js';
-import type { Timer } from '../../contracts/clock.js';
-import { RaftError, TimeoutError } from '../../contracts/errors.js';
-import type { InstanceChecks } from '../../contracts/machine-hooks.js';
-import { invalidArgument } from '../../util/invalid-argument.js';
-import { isMethod } from '../../util/optional-methods.js';
-import { isPromiseLike } from '../../util/promise-like.js';
+import type { CallOptions, ReadResult, Timer } from '@raft/base';
+import { RaftError, TimeoutError } from '@raft/base';
+import type { InstanceChecks } from '@raft/base/helpers';
+import { invalidArgument, isMethod, isPromiseLike } from '@raft/base/helpers';
 import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { leaderElsewhere } from '../loop/error-factories.js';

@@ -1,11 +1,7 @@
-import type { WatchBatch, WatchOptions } from '../../api/watch.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { Gate } from '../../contracts/gate.js';
-import type { InstanceChecks } from '../../contracts/machine-hooks.js';
-import { shown, shownNumber } from '../../contracts/shown.js';
-import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
-import { invalidArgument } from '../../util/invalid-argument.js';
-import { isMethod } from '../../util/optional-methods.js';
+import type { StateMachine, WatchBatch, Watcher, WatchOptions } from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { Gate, InstanceChecks } from '@raft/base/helpers';
+import { invalidArgument, isMethod, shown, shownNumber } from '@raft/base/helpers';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,4 +1,4 @@
-import type { EntryBlock } from '../../contracts/entry-block.js';
+import type { EntryBlock } from '@raft/base';
 import { rewriteOps } from '../../disk/durable-log.js';
 import { isCorruption, lostEntry } from '../../disk/record.js';
 import { type EntryRange, inspectLog } from '../../disk/verify-log.js';

@@ -1,4 +1,4 @@
-import { EntryBlock } from '../../contracts/entry-block.js';
+import { EntryBlock } from '@raft/base';
 import type { LogPosition } from '../../log/terms.js';
 import type { FetchRequest } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,4 +1,4 @@
-import type { Timer } from '../../contracts/clock.js';
+import type { Timer } from '@raft/base';
 import { inspectLog } from '../../disk/verify-log.js';
 import type { NodeContext } from '../context/context.js';
 import type { Snapshots } from '../snapshots/snapshots.js';

@@ -1,5 +1,4 @@
-import type { Timer } from '../../contracts/clock.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { PeerAddress, Timer } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { PeerFetch } from './peer-fetch.js';
 

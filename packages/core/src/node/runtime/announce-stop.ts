@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
 import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';

@@ -1,10 +1,10 @@
-import type { RaftTuning } from '../../api/tuning.js';
+import type { RaftTuning } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 import { Replica } from '../../consensus/replica.js';
 import type { ReplicaOptions } from '../../consensus/state/options.js';
 import { parseBootId } from '../../consensus/state/peer-identity.js';
-import { RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
-import { isMethod } from '../../util/optional-methods.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
 import { Bootstrapper } from '../bootstrap/bootstrapper.js';

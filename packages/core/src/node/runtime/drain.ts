@@ -1,4 +1,4 @@
-import type { Clock } from '../../contracts/clock.js';
+import type { Clock } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 const pollMs = 10;

@@ -1,6 +1,6 @@
+import { RaftError } from '@raft/base';
 import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';
 import type { Time } from '../../consensus/state/options.js';
-import { RaftError } from '../../contracts/errors.js';
 import type { Salvage } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { restoredIndexAt } from '../../log/origin.js';

@@ -1,9 +1,9 @@
-import type { StopOptions } from '../../api/types.js';
-import { RaftError } from '../../contracts/errors.js';
-import { toNumber } from '../../util/invalid-argument.js';
+import type { StopOptions } from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { Holdings } from '@raft/base/helpers';
+import { toNumber } from '@raft/base/helpers';
 import { announceStop, concernsLeader, departureMsOf } from './announce-stop.js';
 import { drain } from './drain.js';
-import type { Holdings } from './holdings.js';
 import type { Parts } from './parts.js';
 import { needsStopSnapshot } from './stop-snapshot.js';
 

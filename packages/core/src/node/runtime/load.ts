@@ -1,11 +1,11 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
+import { having } from '@raft/base/helpers';
 import { requireCheckpointedState } from '../../disk/checkpoint.js';
 import { DurableLog } from '../../disk/durable-log.js';
 import { divergedKey, inheritedEndKey } from '../../disk/keys.js';
 import { readRecord } from '../../disk/record.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
-import { having } from '../../util/optional-methods.js';
 import { TimeSlicer } from '../../util/time-slicer.js';
 import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
 import { callMethod } from '../apply/machine-errors.js';

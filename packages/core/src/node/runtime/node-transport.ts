@@ -1,5 +1,5 @@
-import type { Transport } from '../../contracts/transport.js';
-import { isMethod } from '../../util/optional-methods.js';
+import type { Transport } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 
 /**
  * The transport as a node's components see it: their messages go to `send`, so that none can pass `DialBack`. The rest

@@ -1,12 +1,11 @@
-import type { BatchOp } from '../../contracts/storage.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { BatchOp, PeerAddress } from '@raft/base';
+import { having } from '@raft/base/helpers';
 import { type Boot, checkIdentity, drawName, type Identity, nextBoot, writeIdentity } from '../../disk/identity.js';
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
 import { corruptRecord, setRecord } from '../../disk/record.js';
 import { lastConfigurationFrom } from '../../disk/verify-log.js';
 import { memberOf } from '../../log/configuration.js';
-import { having } from '../../util/optional-methods.js';
 import { nothingPromised } from '../bootstrap/formation-ballots.js';
 import type { NodeOptions } from '../context/context.js';
 

@@ -1,4 +1,5 @@
-import type { RaftError } from '../../contracts/errors.js';
+import type { RaftError } from '@raft/base';
+import type { Emitter } from '@raft/base/helpers';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
@@ -13,7 +14,6 @@ import type { ReplayGuard } from '../divergence/replay-guard.js';
 import type { PeerGate } from '../identity/peer-gate.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { PromisedStickiness } from '../leadership/lease-promise.js';
-import type { Emitter } from '../loop/emitter.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { RepairManager } from '../repair/manager.js';

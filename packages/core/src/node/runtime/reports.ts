@@ -1,10 +1,7 @@
-import type { HealthCheck, HealthStatus } from '../../api/health.js';
-import type { MemberReport, MemberReportOptions } from '../../api/report.js';
+import type { HealthCheck, HealthStatus, MemberReport, MemberReportOptions } from '@raft/base';
+import { RaftError } from '@raft/base';
+import { having, plainCopy, shown } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
-import { RaftError } from '../../contracts/errors.js';
-import { plainCopy } from '../../contracts/plain-copy.js';
-import { shown } from '../../contracts/shown.js';
-import { having } from '../../util/optional-methods.js';
 import { builtInChecks } from '../health/built-in.js';
 import { Call, timeoutOf } from '../loop/pending-calls.js';
 import type { Runtime } from './runtime.js';

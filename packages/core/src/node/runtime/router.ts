@@ -1,6 +1,5 @@
+import type { ConsensusMessage, Message, Sender, TransportContext } from '@raft/base';
 import { peerIdentityOf } from '../../consensus/state/peer-identity.js';
-import type { ConsensusMessage, Message } from '../../contracts/messages.js';
-import type { Sender, TransportContext } from '../../contracts/transport.js';
 import type { Parts } from './parts.js';
 
 /** The transport's callbacks, which route each message to its feature. */

@@ -1,5 +1,6 @@
-import { RaftError } from '../../contracts/errors.js';
-import { endsInTime, releaseAll } from '../../util/release.js';
+import { RaftError } from '@raft/base';
+import { releaseAll } from '@raft/base/helpers';
+import { endsInTime } from '../../util/release.js';
 import type { ReplayProgress } from '../health/why.js';
 import { assemble } from './assemble.js';
 import { load } from './load.js';

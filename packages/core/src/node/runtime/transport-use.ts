@@ -1,5 +1,5 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { Transport, TransportContext } from '../../contracts/transport.js';
+import type { Transport, TransportContext } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { ignoringFailure } from '../../util/release.js';
 import { unlessAborted } from '../../util/unless-aborted.js';
 

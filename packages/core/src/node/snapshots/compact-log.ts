@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Snapshots } from './snapshots.js';
 

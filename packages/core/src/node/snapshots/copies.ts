@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Applier } from '../apply/applier.js';
 import { SnapshotMethodError } from '../apply/machine-errors.js';

@@ -1,4 +1,4 @@
-import type { RaftTuning } from '../../api/tuning.js';
+import type { RaftTuning } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import { statusOf } from '../loop/failure-detector.js';
 

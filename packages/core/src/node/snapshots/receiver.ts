@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
+import type { SnapshotMetadata } from '@raft/base';
 import type { IncomingChunk } from '../../consensus/state/effects.js';
-import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { SnapshotKey } from '../../disk/keys.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 

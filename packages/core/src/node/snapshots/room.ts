@@ -1,6 +1,5 @@
-import type { DiskSpace } from '../../contracts/storage.js';
-import { having } from '../../util/optional-methods.js';
-import { sizeText } from '../../util/size-text.js';
+import type { DiskSpace } from '@raft/base';
+import { having, sizeText } from '@raft/base/helpers';
 import { reserveOf } from '../limits/disk-reserve.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 

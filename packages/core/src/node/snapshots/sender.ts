@@ -1,5 +1,4 @@
-import type { Timer } from '../../contracts/clock.js';
-import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/messages.js';
+import type { SnapshotMetadata, SnapshotResponse, Timer } from '@raft/base';
 import { isCorruption } from '../../disk/record.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { configurationBytes } from '../../log/member-checks.js';

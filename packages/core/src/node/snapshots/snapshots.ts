@@ -1,9 +1,9 @@
+import type { SnapshotMetadata } from '@raft/base';
+import { isMethod } from '@raft/base/helpers';
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
-import type { SnapshotMetadata } from '../../contracts/messages.js';
 import { isCheckpoint } from '../../disk/checkpoint.js';
 import { isCorruption } from '../../disk/record.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
-import { isMethod } from '../../util/optional-methods.js';
 import type { Applier } from '../apply/applier.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Copies } from './copies.js';

@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib';
-import type { SnapshotResult } from '../../api/types.js';
-import { NoLeaderError, RaftError, type RaftErrorCode, TimeoutError } from '../../contracts/errors.js';
-import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { SnapshotMetadata, SnapshotResult } from '@raft/base';
+import { NoLeaderError, RaftError, type RaftErrorCode, TimeoutError } from '@raft/base';
 import { isCheckpoint } from '../../disk/checkpoint.js';
 import type { SnapshotKey } from '../../disk/keys.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';

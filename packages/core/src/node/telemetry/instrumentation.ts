@@ -1,6 +1,5 @@
+import type { EntryBlock, Message } from '@raft/base';
 import type { Effects, LogWrite, OutgoingMessage } from '../../consensus/state/effects.js';
-import type { EntryBlock } from '../../contracts/entry-block.js';
-import type { Message } from '../../contracts/messages.js';
 import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
 import { AppendTimings } from './append-timings.js';

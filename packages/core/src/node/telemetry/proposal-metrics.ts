@@ -1,6 +1,5 @@
-import type { FailedCalls } from '../../api/observer.js';
-import type { Clock } from '../../contracts/clock.js';
-import { RaftError } from '../../contracts/errors.js';
+import type { Clock, FailedCalls } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { Observers } from '../loop/observers.js';
 import { Histogram } from './histogram.js';
 import { RecentSeconds } from './recent-seconds.js';

@@ -1,6 +1,5 @@
-import type { FinishedRead } from '../../api/observer.js';
-import type { Clock } from '../../contracts/clock.js';
-import { RaftError } from '../../contracts/errors.js';
+import type { Clock, FinishedRead } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { Observers } from '../loop/observers.js';
 
 /** Returns `answer` itself, and reports the read to observers when it settles. */

@@ -1,6 +1,6 @@
-import type { ObservedSpan, SpanAttributes, SpanEnd } from '../../api/observer.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { Emitter } from '../loop/emitter.js';
+import type { ObservedSpan, SpanAttributes, SpanEnd } from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { Emitter } from '@raft/base/helpers';
 import type { Observers } from '../loop/observers.js';
 
 type Methods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;

@@ -1,4 +1,4 @@
-import { RaftError } from '../../contracts/errors.js';
+import { RaftError } from '@raft/base';
 
 /** The caller's identifiers for a command, to find it on every node. */
 export interface CommandContext {

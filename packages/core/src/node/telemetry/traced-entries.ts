@@ -1,5 +1,4 @@
-import type { TracedStep } from '../../api/observer.js';
-import type { EntryBlock, LogEntry } from '../../contracts/entry-block.js';
+import type { EntryBlock, LogEntry, TracedStep } from '@raft/base';
 import type { NodeContext } from '../context/context.js';
 import { readTraceField } from './trace-field.js';
 

@@ -1,4 +1,4 @@
-import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
+import { LeadershipLostError, type RaftError } from '@raft/base';
 import { Rejection } from '../../sessions/rejection.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';

@@ -1,12 +1,9 @@
-import type { ApplyResult } from '../../api/types.js';
-import { EntryType, type Proposal } from '../../contracts/entry-block.js';
-import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
-import type { CommandNeeds } from '../../contracts/machine-hooks.js';
-import { shownNumber } from '../../contracts/shown.js';
-import { withoutNothingHappened } from '../../util/nothing-happened.js';
+import type { ApplyResult } from '@raft/base';
+import { EntryType, LeadershipLostError, type Proposal, RaftError, TimeoutError } from '@raft/base';
+import type { Burst, CommandNeeds } from '@raft/base/helpers';
+import { shownNumber, withoutNothingHappened } from '@raft/base/helpers';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
-import type { Burst } from './queue-growth.js';
 import type { ApplyCost } from './work-limit/apply-cost.js';
 
 /** One pending `apply`: both the call and the proposal, so that an entry needs no extra object. */

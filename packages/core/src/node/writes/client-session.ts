@@ -1,8 +1,7 @@
-import type { ApplyOptions, ApplyResult } from '../../api/types.js';
-import type { Random } from '../../contracts/clock.js';
-import { isIndeterminate, RaftError } from '../../contracts/errors.js';
+import type { ApplyOptions, ApplyResult, Random } from '@raft/base';
+import { isIndeterminate, RaftError } from '@raft/base';
+import { SequenceWindow } from '@raft/base/helpers';
 import { sequenceLimit } from '../../log/session-entry.js';
-import { SequenceWindow } from '../../util/sequence-window.js';
 import { memoryIsShort, neverProposed, overloaded } from '../loop/error-factories.js';
 import { timeoutOf } from '../loop/pending-calls.js';
 import { EncodedCommand } from './commands.js';

@@ -1,15 +1,22 @@
-import { EntryType, type Proposal } from '../../contracts/entry-block.js';
-import { CommandRejected, RaftError } from '../../contracts/errors.js';
-import type { CommandNeeds } from '../../contracts/machine-hooks.js';
+import { CommandRejected, EntryType, type Proposal, RaftError } from '@raft/base';
+import type { CommandNeeds } from '@raft/base/helpers';
+import {
+  commandTypeOf,
+  isBytes,
+  isLogForm,
+  isMethod,
+  isPlain,
+  nameAndCodeOf,
+  neededVersionOf,
+  type ReceivedCommand,
+  sharesMemory,
+  toLogForm,
+  validateWith,
+  wholeMachine,
+} from '@raft/base/helpers';
 import { commandBytesOf } from '../../log/session-entry.js';
-import { nameAndCodeOf } from '../../util/machine-failures.js';
-import { isMethod } from '../../util/optional-methods.js';
-import { commandTypeOf, wholeMachine } from '../config/machine-code.js';
-import { neededVersionOf, validateWith } from '../config/machine-values.js';
 import type { NodeCode } from '../config/node-code.js';
 import type { NodeContext } from '../context/context.js';
-import { isBytes, sharesMemory } from '../encoding/codecs.js';
-import { isLogForm, isPlain, type ReceivedCommand, toLogForm } from '../encoding/log-form.js';
 import { tooLarge } from '../loop/error-factories.js';
 
 type CommandOptions<C> = NodeContext<C>['options'];

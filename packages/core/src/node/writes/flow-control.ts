@@ -1,7 +1,6 @@
-import type { RaftError } from '../../contracts/errors.js';
-import { RecentErrors } from '../../util/recent-errors.js';
+import type { RaftError } from '@raft/base';
+import { isTooLate, lateCheckMs, neededMs, QueueGrowth, RecentErrors } from '@raft/base/helpers';
 import { memoryIsShort, overloaded } from '../loop/error-factories.js';
-import { isTooLate, lateCheckMs, neededMs } from '../loop/too-late.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { TripTimer } from '../telemetry/trip-timer.js';
 import type { AppendedProposals } from './appended-proposals.js';
@@ -9,7 +8,6 @@ import type { ApplyCall } from './apply-call.js';
 import { ApplyRate } from './apply-rate.js';
 import { BlockedTime } from './blocked-time.js';
 import type { Lanes } from './lanes.js';
-import { QueueGrowth } from './queue-growth.js';
 import type { WorkWindow } from './work-limit/work-window.js';
 
 export type FlowControlParts = ContextWith<'calls' | 'memory'>;

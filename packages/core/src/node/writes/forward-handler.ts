@@ -1,7 +1,5 @@
-import { EntryType } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { ProposeRequest } from '../../contracts/messages.js';
-import type { Sender } from '../../contracts/transport.js';
+import type { ProposeRequest, Sender } from '@raft/base';
+import { EntryType, RaftError } from '@raft/base';
 import { fenced, memoryIsShort, notLeader, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';

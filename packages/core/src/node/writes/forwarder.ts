@@ -1,4 +1,4 @@
-import { EntryType } from '../../contracts/entry-block.js';
+import { EntryType } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ApplyCall } from './apply-call.js';
 

@@ -1,5 +1,5 @@
-import type { Timer } from '../../contracts/clock.js';
-import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
+import type { Timer } from '@raft/base';
+import { LeadershipLostError, type RaftError } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { type ApplyCall, unsettled } from './apply-call.js';
 import { type Forwarded, Forwarder } from './forwarder.js';

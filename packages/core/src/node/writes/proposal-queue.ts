@@ -1,5 +1,4 @@
-import type { Clock } from '../../contracts/clock.js';
-import type { RaftError } from '../../contracts/errors.js';
+import type { Clock, RaftError } from '@raft/base';
 import { fenced } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ApplyCall } from './apply-call.js';

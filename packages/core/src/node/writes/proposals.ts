@@ -1,7 +1,6 @@
-import type { ApplyOptions, CallOptions } from '../../api/types.js';
+import type { ApplyOptions, CallOptions, ProposeResponse } from '@raft/base';
+import { RaftError, type RaftErrorJson } from '@raft/base';
 import type { Time } from '../../consensus/state/options.js';
-import { RaftError, type RaftErrorJson } from '../../contracts/errors.js';
-import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import { leaderElsewhere, neverProposed, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,6 +1,6 @@
-import { RaftError } from '../../contracts/errors.js';
-import type { CommandNeeds } from '../../contracts/machine-hooks.js';
-import { wholeMachine } from '../config/machine-code.js';
+import { RaftError } from '@raft/base';
+import type { CommandNeeds } from '@raft/base/helpers';
+import { wholeMachine } from '@raft/base/helpers';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ApplyCall } from './apply-call.js';
 

@@ -1,7 +1,7 @@
+import type { ConsensusMessage } from '@raft/base';
+import { EntryType } from '@raft/base';
 import { describe, expect, it } from 'vitest';
 import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
-import { EntryType } from '../../../src/contracts/entry-block.js';
-import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import { byId, encodeConfiguration } from '../../../src/log/configuration.js';
 import {
   appendRequest,

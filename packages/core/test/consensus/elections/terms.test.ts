@@ -1,5 +1,5 @@
+import type { ConsensusMessage } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import {
   appendRequest,
   appendResponse,

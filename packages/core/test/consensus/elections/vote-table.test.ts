@@ -1,5 +1,5 @@
+import type { VoteResponse } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { VoteResponse } from '../../../src/contracts/messages.js';
 import { Solo, voteRequest } from '../harness/index.js';
 
 const ownTerm = 5;

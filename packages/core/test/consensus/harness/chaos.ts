@@ -1,5 +1,5 @@
+import type { Random } from '@raft/base';
 import { drawBelow, seededRandom } from '../../../../../tooling/vitest/random.ts';
-import type { Random } from '../../../src/contracts/clock.js';
 import { Cluster } from './cluster.js';
 import type { SimNode } from './node.js';
 import type { TestOptions } from './options.js';

@@ -1,7 +1,6 @@
+import type { ConsensusMessage, EntryBlock } from '@raft/base';
 import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import type { Time } from '../../../src/consensus/state/options.js';
-import type { EntryBlock } from '../../../src/contracts/entry-block.js';
-import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import { Invariants } from './invariants.js';
 import { logOf } from './logs.js';
 import { agrees, type Envelope, type Filter, Network } from './network.js';

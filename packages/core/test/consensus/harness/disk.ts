@@ -1,6 +1,6 @@
+import type { SnapshotMetadata } from '@raft/base';
+import { EntryBlock } from '@raft/base';
 import type { HardState, LogWrite } from '../../../src/consensus/state/effects.js';
-import { EntryBlock } from '../../../src/contracts/entry-block.js';
-import type { SnapshotMetadata } from '../../../src/contracts/messages.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import type { LogPosition } from '../../../src/log/terms.js';
 

@@ -1,6 +1,5 @@
+import type { Configuration, LogEntry } from '@raft/base';
 import type { Effects } from '../../../src/consensus/state/effects.js';
-import type { Configuration } from '../../../src/contracts/configuration.js';
-import type { LogEntry } from '../../../src/contracts/entry-block.js';
 import { checkDurable } from './durability.js';
 import type { Envelope } from './network.js';
 import type { SimNode } from './node.js';

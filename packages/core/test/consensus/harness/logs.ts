@@ -1,5 +1,5 @@
-import type { Configuration, Member } from '../../../src/contracts/configuration.js';
-import { EntryBlock, EntryType, type Proposal } from '../../../src/contracts/entry-block.js';
+import type { Configuration, Member } from '@raft/base';
+import { EntryBlock, EntryType, type Proposal } from '@raft/base';
 import { byId, encodeConfiguration } from '../../../src/log/configuration.js';
 
 export function member(id: string, incarnation = ''): Member {

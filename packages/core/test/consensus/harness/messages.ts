@@ -7,7 +7,7 @@ import type {
   SnapshotRequest,
   VoteRequest,
   VoteResponse,
-} from '../../../src/contracts/messages.js';
+} from '@raft/base';
 import { configurationOf } from './logs.js';
 
 type Fields<M extends ConsensusMessage> = Partial<Omit<M, 'type'>>;

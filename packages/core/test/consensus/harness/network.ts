@@ -1,4 +1,4 @@
-import type { ConsensusMessage } from '../../../src/contracts/messages.js';
+import type { ConsensusMessage } from '@raft/base';
 
 export interface Envelope<M extends ConsensusMessage = ConsensusMessage> {
   readonly from: string;

@@ -1,10 +1,10 @@
+import type { ConsensusMessage, SnapshotMetadata, SnapshotRequest } from '@raft/base';
+import { EntryType, type Proposal } from '@raft/base';
 import { Replica } from '../../../src/consensus/replica.js';
 import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
 import type { Effects, ReplicaEvent } from '../../../src/consensus/state/effects.js';
 import type { ReplicaOptions, Time } from '../../../src/consensus/state/options.js';
 import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
-import { EntryType, type Proposal } from '../../../src/contracts/entry-block.js';
-import type { ConsensusMessage, SnapshotMetadata, SnapshotRequest } from '../../../src/contracts/messages.js';
 import { type Records, VirtualDisk } from './disk.js';
 import type { Invariants } from './invariants.js';
 import { command } from './logs.js';

@@ -1,11 +1,10 @@
+import type { ConsensusMessage, EntryBlock } from '@raft/base';
 import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { Replica } from '../../../src/consensus/replica.js';
 import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
 import type { Effects, HardState } from '../../../src/consensus/state/effects.js';
 import type { Time } from '../../../src/consensus/state/options.js';
 import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
-import type { EntryBlock } from '../../../src/contracts/entry-block.js';
-import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import { VirtualDisk } from './disk.js';
 import { command, logOf } from './logs.js';
 import { defaultOptions, type TestOptions } from './options.js';

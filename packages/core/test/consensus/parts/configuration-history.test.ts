@@ -1,6 +1,6 @@
+import type { Configuration } from '@raft/base';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Configuration } from '../../../src/contracts/configuration.js';
 import {
   ConfigurationHistory,
   decodeConfiguration,

@@ -1,6 +1,5 @@
+import type { AppendRequest, AppendResponse, EntryBlock } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { EntryBlock } from '../../../src/contracts/entry-block.js';
-import type { AppendRequest, AppendResponse } from '../../../src/contracts/messages.js';
 import { appendRequest, appendResponse, blockOf, command, commandsAt, Solo } from '../harness/index.js';
 
 interface Row {

@@ -1,5 +1,5 @@
+import type { AppendRequest, AppendResponse } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { AppendRequest, AppendResponse } from '../../../src/contracts/messages.js';
 import { Cluster, defaultOptions, type Filter, logOf } from '../harness/index.js';
 
 describe('figure-7: logs converge within a bounded number of probes', () => {

@@ -1,6 +1,6 @@
+import type { AppendRequest } from '@raft/base';
 import { describe, expect, it } from 'vitest';
 import type { Progress } from '../../../src/consensus/state/progress.js';
-import type { AppendRequest } from '../../../src/contracts/messages.js';
 import { Cluster, defaultOptions, type Envelope, type TestOptions } from '../harness/index.js';
 
 const voters = ['a', 'b', 'c'];

@@ -1,5 +1,5 @@
+import type { SnapshotMetadata } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { SnapshotMetadata } from '../../../src/contracts/messages.js';
 import {
   appendRequest,
   appendResponse,

@@ -1,13 +1,12 @@
+import type { SnapshotMetadata } from '@raft/base';
+import { EntryBlock, EntryType, jsonCodec } from '@raft/base';
 import { expect, it } from 'vitest';
-import { EntryBlock, EntryType } from '../../../src/contracts/entry-block.js';
-import type { SnapshotMetadata } from '../../../src/contracts/messages.js';
 import { joinState } from '../../../src/disk/snapshot-format.js';
 import type { StoredSnapshot } from '../../../src/disk/snapshot-store.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { encodeRequest } from '../../../src/log/session-entry.js';
 import { Applier } from '../../../src/node/apply/applier.js';
 import { StateHashes } from '../../../src/node/divergence/state-hashes.js';
-import { jsonCodec } from '../../../src/node/encoding/codecs.js';
 import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Sessions } from '../../../src/sessions/sessions.js';
 import { after } from '../support/clock.js';

@@ -1,8 +1,8 @@
 import { deserialize, serialize } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { resultCodecOf } from '@raft/base/helpers';
 import { describe, expect, it } from 'vitest';
 import { type Codec, jsonCodec, rawCodec } from '../../../src/index.js';
-import { resultCodecOf } from '../../../src/node/encoding/codecs.js';
 import { TestCluster } from '../support/cluster.js';
 import type { Add } from '../support/counter.js';
 

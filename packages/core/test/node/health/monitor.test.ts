@@ -1,7 +1,7 @@
+import { Emitter } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
 import { type HealthLevel, silentLogger, systemClock } from '../../../src/index.js';
 import { HealthMonitor } from '../../../src/node/health/monitor.js';
-import { Emitter } from '../../../src/node/loop/emitter.js';
 
 const options = {
   clock: systemClock,

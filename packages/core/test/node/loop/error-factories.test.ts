@@ -1,5 +1,5 @@
+import type { CallResponse } from '@raft/base';
 import { describe, expect, it } from 'vitest';
-import type { CallResponse } from '../../../src/contracts/messages.js';
 import {
   isNoLeaderError,
   isStaleTermError,

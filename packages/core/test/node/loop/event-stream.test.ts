@@ -1,6 +1,6 @@
+import { Emitter } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
 import { silentLogger } from '../../../src/index.js';
-import { Emitter } from '../../../src/node/loop/emitter.js';
 
 function emitter() {
   const events = new Emitter('a', 'default', () => 0, silentLogger, { current: null });

@@ -1,5 +1,5 @@
+import type { CallRequest } from '@raft/base';
 import { expect, it } from 'vitest';
-import type { CallRequest } from '../../../src/contracts/messages.js';
 import { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 

@@ -1,5 +1,5 @@
+import type { SnapshotRequest } from '@raft/base';
 import { expect, it, vi } from 'vitest';
-import type { SnapshotRequest } from '../../../src/contracts/messages.js';
 import { SnapshotSender } from '../../../src/node/snapshots/sender.js';
 import { snapshotAt } from '../../consensus/harness/index.js';
 import { capabilities } from '../support/capabilities.js';

@@ -1,6 +1,6 @@
+import { Emitter } from '@raft/base/helpers';
 import { defaultTuning, silentLogger } from '../../../src/index.js';
 import type { NodeContext } from '../../../src/node/context/context.js';
-import { Emitter } from '../../../src/node/loop/emitter.js';
 import { Observers } from '../../../src/node/loop/observers.js';
 import { clock } from './clock.js';
 

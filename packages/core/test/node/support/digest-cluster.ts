@@ -1,5 +1,5 @@
 /** The comparison of state hashes alone, among members that each have a CPU of their own. Time passes in steps. */
-import { EntryType } from '../../../src/contracts/entry-block.js';
+import { EntryType } from '@raft/base';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { ConsistencyCheck } from '../../../src/node/divergence/consistency-check.js';
 import { DifferingMembers } from '../../../src/node/divergence/differing-members.js';

@@ -1,7 +1,5 @@
+import type { FormationMessage, PeerAddress, Random } from '@raft/base';
 import { drawBelow } from '../../../../../tooling/vitest/random.ts';
-import type { Random } from '../../../src/contracts/clock.js';
-import type { FormationMessage } from '../../../src/contracts/messages.js';
-import type { PeerAddress } from '../../../src/contracts/transport.js';
 import { Formation } from '../../../src/node/bootstrap/formation.js';
 import { addressOf } from './cluster.js';
 import { contextWith } from './context.js';

@@ -1,5 +1,5 @@
+import type { ProposeResponse } from '@raft/base';
 import { expect, it } from 'vitest';
-import type { ProposeResponse } from '../../../src/contracts/messages.js';
 import { ForwardedProposals } from '../../../src/node/writes/forward-handler.js';
 import { capabilities, disk } from '../support/capabilities.js';
 import { contextWith } from '../support/context.js';

@@ -1,7 +1,7 @@
+import type { ProposeRequest } from '@raft/base';
+import { EntryType } from '@raft/base';
 import { describe, expect, it } from 'vitest';
 import type { Replica } from '../../../src/consensus/replica.js';
-import { EntryType } from '../../../src/contracts/entry-block.js';
-import type { ProposeRequest } from '../../../src/contracts/messages.js';
 import { NotLeaderError, type RaftError, type Transport } from '../../../src/index.js';
 import { fenced, overloaded, tooLarge } from '../../../src/node/loop/error-factories.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';

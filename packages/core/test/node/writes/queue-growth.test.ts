@@ -1,5 +1,5 @@
+import { QueueGrowth } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
-import { QueueGrowth } from '../../../src/node/writes/queue-growth.js';
 
 const timeoutMs = 1_000;
 

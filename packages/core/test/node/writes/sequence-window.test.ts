@@ -1,5 +1,5 @@
+import { SequenceWindow } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
-import { SequenceWindow } from '../../../src/util/sequence-window.js';
 
 it('a session client acknowledges only the sequence numbers below that of its oldest pending command', () => {
   const window = new SequenceWindow(1);

@@ -1,6 +1,6 @@
+import { EntryType } from '@raft/base';
 import { describe, expect, it } from 'vitest';
 import type { Replica } from '../../../src/consensus/replica.js';
-import { EntryType } from '../../../src/contracts/entry-block.js';
 import type { RaftError, Transport } from '../../../src/index.js';
 import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';

@@ -1,5 +1,5 @@
-import { type Clock, RaftError } from '@raft/core';
-import { Backoff } from '@raft/core/internal';
+import { type Clock, RaftError } from '@raft/base';
+import { Backoff } from '@raft/base/helpers';
 import type { KvEvent, KvPage, KvRange } from '../../types.js';
 import { fromWire } from '../bytes.js';
 import { type KvNode, query } from '../node.js';

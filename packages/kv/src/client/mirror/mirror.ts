@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
-import { type CallOptions, type Clock, RaftError, type Timer } from '@raft/core';
-import { onAbort } from '@raft/core/internal';
+import { type CallOptions, type Clock, RaftError, type Timer } from '@raft/base';
+import { onAbort } from '@raft/base/helpers';
 import type { KvEvent } from '../../types.js';
 import { rules } from '../arguments.js';
 import { countOfNothing, type KvNode, query } from '../node.js';

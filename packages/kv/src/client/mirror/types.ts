@@ -1,4 +1,4 @@
-import type { CallOptions, RaftError } from '@raft/core';
+import type { CallOptions, RaftError } from '@raft/base';
 import type { JsonValue } from '../../json.js';
 import type { KvEvent } from '../../types.js';
 

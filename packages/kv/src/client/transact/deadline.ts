@@ -1,5 +1,5 @@
-import type { CallOptions, Clock, RaftError } from '@raft/core';
-import { onAbort } from '@raft/core/internal';
+import type { CallOptions, Clock, RaftError } from '@raft/base';
+import { onAbort } from '@raft/base/helpers';
 import type { Committer } from './types.js';
 
 interface Limits {

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { defaultLimit, pageKeysOf } from '../../native/compile.js';
 import { keyAfter } from '../../store/key-range.js';
 import type { KvCondition, KvOperation } from '../../txn-types.js';

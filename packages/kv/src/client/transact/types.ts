@@ -1,4 +1,4 @@
-import type { CallOptions, RaftError } from '@raft/core';
+import type { CallOptions, RaftError } from '@raft/base';
 import type { JsonValue, KvInput, KvStepInput } from '../../json.js';
 import type { KvCondition, KvExpiry, KvOperation } from '../../txn-types.js';
 import type { KvEntry, KvKeys, KvPage, KvRange } from '../../types.js';

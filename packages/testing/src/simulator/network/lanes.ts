@@ -1,5 +1,5 @@
+import type { Lane } from '@raft/base/helpers';
 import type { Message, MessageType } from '@raft/core';
-import type { Lane } from '@raft/core/internal';
 
 /** The simulator's own copy of the contract's lanes. */
 const lanes: Partial<Record<MessageType, Lane>> = {

@@ -1,5 +1,5 @@
+import type { Lane } from '@raft/base/helpers';
 import type { Message, PeerAddress, Sender } from '@raft/core';
-import type { Lane } from '@raft/core/internal';
 import type { Endpoint, Host, Network, World } from '../model.js';
 import { Archive, isReplayable } from './archive.js';
 import { calm, type NetworkBehaviour } from './behaviour.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Lane } from '@raft/core/internal';
+import type { Lane } from '@raft/base/helpers';
 import { heartbeat, lanes, messageIn } from '../messages.js';
 import { TcpProxy } from '../tcp-proxy.js';
 import type { TestCluster } from '../test-cluster.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { laneOf } from '@raft/core/internal';
+import { laneOf } from '@raft/base/helpers';
 import { assertCarries } from '../arrival.js';
 import { messageVariants } from '../message-variants.js';
 import { heartbeat, plain, sampleMessages, snapshotChunk } from '../messages.js';

@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import type { HealthFinding, HealthProbe } from '../../../api/health.js';
-import type { TlsCredentials, TlsSource } from '../../../contracts/tls.js';
-import { having } from '../../../util/optional-methods.js';
+import type { HealthFinding, HealthProbe, TlsCredentials, TlsSource } from '@raft/base';
+import { having } from '@raft/base/helpers';
 import type { NodeContext } from '../../context/context.js';
 import { worstOf } from '../tracker.js';
 

@@ -1,4 +1,4 @@
-import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import type { HealthFinding, HealthProbe } from '@raft/base';
 import type { NodeContext } from '../../context/context.js';
 import type { Peers } from '../../monitoring/peer-monitor.js';
 

@@ -1,6 +1,5 @@
-import type { HealthProbe } from '../../../api/health.js';
-import { isMethod } from '../../../util/optional-methods.js';
-import { sizeText } from '../../../util/size-text.js';
+import type { HealthProbe } from '@raft/base';
+import { isMethod, sizeText } from '@raft/base/helpers';
 import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
 import type { Snapshots } from '../../snapshots/snapshots.js';

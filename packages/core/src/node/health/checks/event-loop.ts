@@ -1,4 +1,4 @@
-import type { HealthProbe } from '../../../api/health.js';
+import type { HealthProbe } from '@raft/base';
 import type { NodeContext } from '../../context/context.js';
 import { describe } from '../../telemetry/machine-call.js';
 import type { SlowCalls } from '../../telemetry/slow-calls.js';

@@ -1,5 +1,4 @@
-import type { HealthProbe } from '../../../api/health.js';
-import type { ClusterWarning } from '../../../api/types.js';
+import type { ClusterWarning, HealthProbe } from '@raft/base';
 
 /** Reports where the configured or discovered peers disagree with the stored membership; absent while they agree. */
 export function membershipCheck(agreement: { readonly warnings: readonly ClusterWarning[] }): HealthProbe {

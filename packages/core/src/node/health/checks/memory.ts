@@ -1,5 +1,5 @@
-import type { HealthProbe } from '../../../api/health.js';
-import { sizeText } from '../../../util/size-text.js';
+import type { HealthProbe } from '@raft/base';
+import { sizeText } from '@raft/base/helpers';
 import type { NodeContext } from '../../context/context.js';
 
 /**

@@ -1,5 +1,4 @@
-import type { HealthProbe } from '../../../api/health.js';
-import type { ClusterInfo } from '../../../api/types.js';
+import type { ClusterInfo, HealthProbe } from '@raft/base';
 
 export interface QuorumCheckParts {
   clusterInfo(): ClusterInfo;

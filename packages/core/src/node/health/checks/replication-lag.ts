@@ -1,5 +1,4 @@
-import type { HealthFinding, HealthProbe } from '../../../api/health.js';
-import type { ClusterInfo } from '../../../api/types.js';
+import type { ClusterInfo, HealthFinding, HealthProbe } from '@raft/base';
 import { stuckAdvice } from '../../telemetry/machine-call.js';
 
 /** Short delays are normal under load; only longer ones count as lag. */

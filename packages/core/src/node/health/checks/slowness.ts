@@ -1,5 +1,5 @@
 /** Checks that have a result only while something is slow. */
-import type { HealthFinding } from '../../../api/health.js';
+import type { HealthFinding } from '@raft/base';
 import type { ContextWith } from '../../shared/shared-parts.js';
 import type { Snapshots } from '../../snapshots/snapshots.js';
 import { describe } from '../../telemetry/machine-call.js';

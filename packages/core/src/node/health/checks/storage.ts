@@ -1,9 +1,8 @@
-import type { HealthFinding, HealthProbe } from '../../../api/health.js';
-import type { Clock } from '../../../contracts/clock.js';
-import { RaftError } from '../../../contracts/errors.js';
+import type { Clock, HealthFinding, HealthProbe } from '@raft/base';
+import { RaftError } from '@raft/base';
+import type { LostTime } from '@raft/base/helpers';
 import { healthCheckKey } from '../../../disk/keys.js';
 import { backupAdvice } from '../../../util/advice.js';
-import type { LostTime } from '../../../util/lost-time.js';
 import type { NodeContext } from '../../context/context.js';
 import type { RecentValues } from '../../monitoring/recent-values.js';
 

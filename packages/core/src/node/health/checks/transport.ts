@@ -1,4 +1,4 @@
-import type { HealthProbe } from '../../../api/health.js';
+import type { HealthProbe } from '@raft/base';
 import type { NodeContext } from '../../context/context.js';
 import type { Peers } from '../../monitoring/peer-monitor.js';
 import { type AddressProblemParts, addressProblemOf } from '../address-problems.js';

@@ -1,6 +1,6 @@
-import type { HealthFinding } from '../../../api/health.js';
+import type { HealthFinding } from '@raft/base';
+import { zoneRiskOf } from '@raft/base/helpers';
 import type { NodeContext } from '../../context/context.js';
-import { zoneRiskOf } from '../../membership/zone-risk.js';
 import { isProven, type MemberFacts } from '../../membership/zones.js';
 import type { Crowding } from '../../monitoring/crowding.js';
 import type { BuiltInProbe } from '../run-probe.js';

@@ -1,0 +1,207 @@
+import type { RaftError, RaftErrorCode } from '../contracts/errors.js';
+import { invalidArgument } from '../errors/invalid-argument.js';
+import { isMisspelling } from './spelling.js';
+
+type Options = Readonly<Record<string, unknown>>;
+
+/**
+ * The range of integers that an option accepts. `unit` appears in error messages, which helps a user who has given
+ * seconds for milliseconds.
+ */
+interface IntegerRange {
+  readonly min: number;
+  readonly max?: number;
+  readonly unit?: string;
+  readonly isRequired?: boolean;
+}
+
+/**
+ * A result of `typeof`, a range, or a function that says what a wrong value must be. `unknown` leaves the check to the
+ * call.
+ */
+type OptionType =
+  | 'string'
+  | 'number'
+  | 'boolean'
+  | 'function'
+  | 'unknown'
+  | IntegerRange
+  | ((value: unknown, options: Options) => string | undefined);
+
+export interface OptionSpec {
+  /** How messages name the call, or the argument. */
+  readonly call?: string;
+  readonly code?: RaftErrorCode;
+  readonly types?: Readonly<Record<string, OptionType>>;
+  /** Options that callers may expect although the call lacks them, each with the advice to give. */
+  readonly rejects?: Readonly<Record<string, string>>;
+  /** Also rejects an unknown name whose value is `null`, for arguments in which that could be meant. */
+  readonly isStrict?: boolean;
+}
+
+/** Names may come from untrusted input. */
+const maxNameLength = 64;
+/** Objects that are often passed in place of options, and have none of their content in properties. */
+const notOptions = /^(Array|Uint8Array|Map|Set|Date|RegExp|Promise|AbortSignal|AbortController|URL|URLSearchParams)$/;
+
+/** The options whose value is never shown, even if it is a number. */
+const secretNames = /secret|password|passphrase|^token$|^dsn$/i;
+
+/**
+ * Checks the options of one call. An unknown option throws, and so does one of the wrong type or range. A property that
+ * is `undefined` or `null` is not checked.
+ *
+ * @internal
+ */
+export class OptionRules {
+  readonly #spec: OptionSpec & { readonly call: string; readonly code: RaftErrorCode };
+  readonly #types: ReadonlyMap<string, OptionType>;
+  readonly #ranges: readonly [string, IntegerRange][];
+
+  constructor(spec: OptionSpec) {
+    this.#spec = { call: 'the call', code: 'RAFT_VALIDATION', ...spec };
+    this.#types = new Map(Object.entries(spec.types ?? {}));
+    this.#ranges = [...this.#types].filter((entry): entry is [string, IntegerRange] => typeof entry[1] === 'object');
+  }
+
+  /** These rules with further options. */
+  with(more: OptionSpec): OptionRules {
+    const types = { ...more.types, ...this.#spec.types };
+    const rejects = { ...this.#spec.rejects, ...more.rejects };
+    return new OptionRules({ ...this.#spec, ...more, types, rejects });
+  }
+
+  /** A copy of these rules for each call, which names that call in its messages. */
+  forCalls<Call extends string>(...calls: Call[]): Record<Call, OptionRules> {
+    return Object.fromEntries(calls.map((call) => [call, this.with({ call })])) as Record<Call, OptionRules>;
+  }
+
+  /** Returns the options, and allocates nothing if they are plain. `surplus` is the argument that follows them. */
+  check<T extends object>(options: T | undefined, surplus?: unknown): T | undefined {
+    if (surplus) {
+      // The method was used as a callback, as in `keys.map(method)`. The index and the collection that it then gets are
+      // not options, so ignore them.
+      if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus))) {
+        return undefined;
+      }
+      throw this.error(`has an argument too many: ${kindOf(surplus)}. ${this.#usage()}`);
+    }
+    // Any falsy value means no options: a caller may pass `ttlMs && { ttlMs }`, which can be 0.
+    if (!options) return undefined;
+    if (typeof options !== 'object' || (options.constructor !== Object && notOptions.test(tagOf(options)))) {
+      throw this.#noObject(options);
+    }
+    const known = this.#checkProperties(options);
+    return this.#ranges.length === 0 ? known : this.#checkRanges(known);
+  }
+
+  /** Like `check`, for an argument that cannot be left out. */
+  required<T extends object>(options: T, surplus?: unknown): T {
+    const checked = this.check(options, surplus);
+    if (checked === undefined) throw this.#noObject(options);
+    return checked;
+  }
+
+  /**
+   * Like `check`, for a method that ends something and is often a listener, as in `process.once('SIGTERM', stop)`. It
+   * must work whatever an event passes, so only a plain object counts as options.
+   */
+  ofListener<T extends object>(options: T | undefined): T | undefined {
+    return options?.constructor?.name === 'Object' ? this.check(options) : undefined;
+  }
+
+  /** A copy with only the options of these rules. */
+  pick<T extends object>(options: T | undefined): T {
+    const picked: Record<string, unknown> = {};
+    for (const name of this.#types.keys()) {
+      const value = (options as Options | undefined)?.[name];
+      if (value !== undefined) picked[name] = value;
+    }
+    return picked as T;
+  }
+
+  /** The error for a wrong argument of this call. `problem` continues a sentence that begins with the name of the call. */
+  error(problem: string, details: Options = {}): RaftError {
+    return invalidArgument(`${this.#spec.call} ${problem}`, { code: this.#spec.code, details });
+  }
+
+  #checkProperties<T extends object>(options: T): T {
+    let hasOthers = false;
+    for (const name in options) {
+      const value = options[name];
+      const type = this.#types.get(name);
+      if (value === undefined || type === 'unknown' || type === typeof value) continue;
+      if (type === undefined) {
+        hasOthers = true;
+        // The fields of an error, as in `.catch(job.nack)`, are not options.
+        const isOption = Object.hasOwn(options, name) && !(options instanceof Error);
+        if (isOption && (value !== null || this.#spec.isStrict)) throw this.#unknown(name.slice(0, maxNameLength));
+      } else if (value !== null && typeof type !== 'object') {
+        this.#checkValue(name, type, options as Options);
+      }
+    }
+    return hasOthers ? this.pick(options) : options;
+  }
+
+  /**
+   * Throws if an integer option is out of range, or is required and missing. A null value becomes undefined, so that
+   * the call's default applies.
+   */
+  #checkRanges<T extends object>(options: T): T {
+    let checked = options;
+    for (const [name, { min, max, unit, isRequired }] of this.#ranges) {
+      const value = (options as Options)[name] as number | null | undefined;
+      if (value === null) checked = { ...this.pick(checked), [name]: undefined };
+      const isAbsent = value === undefined || value === null;
+      if (isAbsent ? !isRequired : Number.isSafeInteger(value) && value >= min && value <= (max ?? value)) continue;
+      const subject = unit === undefined ? name : `${name} (${unit})`;
+      const range = max === undefined ? `of at least ${min}` : `from ${min} to ${max}`;
+      const problem =
+        typeof value === 'number' || isAbsent
+          ? `is not valid: ${subject} must be an integer ${range}, not ${value}`
+          : `was given ${kindOf(value)} as ${subject}, which must be an integer ${range}`;
+      throw this.error(problem, { option: name });
+    }
+    return checked;
+  }
+
+  #checkValue(name: string, type: OptionType, options: Options): void {
+    const value = options[name];
+    const wanted = typeof type === 'function' ? type(value, options) : `a ${type}`;
+    if (wanted === undefined) return;
+    const given = typeof value === 'number' && secretNames.test(name) ? 'a number' : kindOf(value);
+    throw this.error(`was given ${given} as ${name}, which must be ${wanted}`, { option: name });
+  }
+
+  #unknown(name: string): RaftError {
+    const problem = `has no ${this.#spec.isStrict ? 'field' : 'option'} '${name}'`;
+    const nearest = [...this.#types.keys()].find((option) => isMisspelling(name, option));
+    if (nearest !== undefined) return this.error(`${problem}: did you mean '${nearest}'?`, { option: name, nearest });
+    const advice = Object.entries(this.#spec.rejects ?? {}).find(([option]) => isMisspelling(name, option))?.[1];
+    return this.error(`${problem}${advice === undefined ? '' : `: ${advice}`}. ${this.#usage()}`, { option: name });
+  }
+
+  #noObject(given: unknown): RaftError {
+    return this.error(`was given ${kindOf(given)}, but options must be an object. ${this.#usage()}`);
+  }
+
+  #usage(): string {
+    return this.#types.size === 0 ? 'It takes no options' : `It takes { ${[...this.#types.keys()].join(', ')} }`;
+  }
+}
+
+function tagOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+/**
+ * Describes a value for an error message, such as `42` or `a string`. The text of a string is never shown, because it
+ * may be a secret.
+ */
+function kindOf(value: unknown): string {
+  if (typeof value === 'number' || typeof value === 'boolean' || value === null || value === undefined) {
+    return String(value);
+  }
+  const kind = typeof value === 'object' && tagOf(value) !== 'Object' ? tagOf(value) : typeof value;
+  return `${/^[aeio]/i.test(kind) ? 'an' : 'a'} ${kind}`;
+}
