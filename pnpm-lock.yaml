@@ -493,9 +493,6 @@ importers:
       '@raft/security':
         specifier: workspace:~
         version: link:../security
-      '@raft/wire':
-        specifier: workspace:~
-        version: link:../wire
       ws:
         specifier: ^8.23.2
         version: 8.23.2
@@ -611,9 +608,6 @@ importers:
       '@raft/transport-tcp':
         specifier: workspace:~
         version: link:../transport-tcp
-      '@raft/wire':
-        specifier: workspace:~
-        version: link:../wire
       commander:
         specifier: ^14.0.3
         version: 14.0.3
@@ -636,9 +630,6 @@ importers:
       '@raft/base':
         specifier: workspace:^
         version: link:../base
-      '@raft/wire':
-        specifier: workspace:~
-        version: link:../wire
       ws:
         specifier: ^8.23.2
         version: 8.23.2
@@ -667,9 +658,6 @@ importers:
       '@raft/core':
         specifier: workspace:~
         version: link:../core
-      '@raft/wire':
-        specifier: workspace:~
-        version: link:../wire
     devDependencies:
       '@raft/kv':
         specifier: workspace:*
@@ -780,13 +768,13 @@ importers:
       '@raft/base':
         specifier: workspace:^
         version: link:../base
-      '@raft/core':
-        specifier: workspace:~
-        version: link:../core
       '@raft/kv':
         specifier: workspace:~
         version: link:../kv
     devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
       cron-parser:
         specifier: ^5.10.7
         version: 5.10.7
@@ -931,10 +919,10 @@ importers:
       '@raft/base':
         specifier: workspace:^
         version: link:../base
-      '@raft/core':
-        specifier: workspace:~
-        version: link:../core
     devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2

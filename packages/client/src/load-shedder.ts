@@ -1,24 +1,17 @@
 import { RaftError } from '@raft/base';
-import { realNow } from '@raft/base/helpers';
+import { isTooLate, lateCheckMs, neededMs, QueueGrowth, realNow } from '@raft/base/helpers';
 import { BlockedTime } from './blocked-time.js';
 import type { RequestChannel } from './channel.js';
 import type { Call } from './pending.js';
 import type { CallQueue } from './queue.js';
-import { QueueGrowth } from './queue-growth.js';
 
-/** How often the whole queue is checked. */
-const checkMs = 100;
-const maxMarginMs = 1_000;
 /**
  * Above this timeout, a node lets a command queue for a sixth of it, and no longer for a fixed time. A shortened one
  * would make it reject the later part of an import that fits.
  */
 const maxShortenedMs = 30_000;
 
-/**
- * Rejects the late calls of a flood that waits behind a full window, to make room for later ones. The rule is the node's: a
- * call is late if it has used half of its timeout, and has less time left than responses take, with a margin.
- */
+/** Rejects the late calls of a flood that waits behind a full window, to make room for later ones. */
 export class LoadShedder {
   /** The shorter of the last two response times, so that one pause does not count. */
   #tripMs = 0;
@@ -81,8 +74,8 @@ export class LoadShedder {
   shed(now: number): void {
     if (!this.#isFull || !this.#hasProgress) return;
     this.#hasProgress = false;
-    const needsMs = this.#tripMs + Math.min(this.#tripMs, maxMarginMs) + checkMs;
-    const isShortOfTime = (call: Call): boolean => call.deadline.real - now < Math.min(needsMs, call.timeoutMs / 2);
+    const needsMs = neededMs(this.#tripMs);
+    const isShortOfTime = (call: Call): boolean => isTooLate(call.deadline.real - now, call.timeoutMs, needsMs);
     const { last } = this.#queue;
     // If even the newest call cannot finish, a rejection helps nobody.
     if (last === undefined || isShortOfTime(last)) return;
@@ -97,7 +90,7 @@ export class LoadShedder {
       // A rejected call leaves the queue.
     }
     if (now < this.#checkAt) return;
-    this.#checkAt = now + checkMs;
+    this.#checkAt = now + lateCheckMs;
     for (const call of this.#queue.all) rejects(call);
   }
 

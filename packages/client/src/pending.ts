@@ -1,11 +1,9 @@
 import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/base';
-import { defer, invalidArgument, setTimer } from '@raft/base/helpers';
+import type { Burst } from '@raft/base/helpers';
+import { defer, invalidArgument, onAbort, RecentErrors, realNow, setTimer } from '@raft/base/helpers';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';
-import type { Burst } from './queue-growth.js';
-import { RecentErrors } from './recent-errors.js';
-import { SignalGroups } from './signals.js';
 
 /** The time left is sent in such steps, so that calls can share a message, and a timer in the node. */
 const timeoutStepMs = 25;
@@ -22,7 +20,7 @@ export abstract class Call<T = never> {
   isExtended = false;
   /** Null until it is queued. */
   burst: Burst | null = null;
-  signal: AbortSignal | undefined;
+  stopListening: (() => void) | undefined;
   /** The caller's timeout, rounded up to an integer. */
   timeoutMs = 0;
   /** An upper bound of the size of its message. */
@@ -75,8 +73,7 @@ export const longestTimerMs = 2 ** 31 - 1;
 /** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
 export class PendingCalls {
   readonly #calls = new Set<Call>();
-  readonly #signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
-  readonly #noRoom = new RecentErrors();
+  readonly #noRoom = new RecentErrors({ now: realNow });
   #bytes = 0;
   #timer: Timer | undefined;
   /** The earliest deadline, for which `#timer` is set. */
@@ -111,8 +108,7 @@ export class PendingCalls {
     checkTimeout(timeoutMs);
     signal?.throwIfAborted();
     this.#checkRoom(call);
-    if (signal !== undefined) this.#signals.add(call, signal);
-    call.signal = signal;
+    if (signal !== undefined) call.stopListening = this.#rejectOnAbort(call, signal);
     call.timeoutMs = Math.min(Math.ceil(timeoutMs), longestTimerMs);
     const now = moment();
     call.deadline.set(timeoutMs, now);
@@ -139,6 +135,10 @@ export class PendingCalls {
     this.#stopChecks();
   }
 
+  #rejectOnAbort(call: Call, signal: AbortSignal): () => void {
+    return onAbort(signal, (reason) => this.reject(call, reason, true));
+  }
+
   #checkRoom(call: Call): void {
     const { maxPendingCalls, maxPendingBytes } = this.#limits;
     const isFull = this.#calls.size >= maxPendingCalls + (call.isUrgent ? urgentReserve : 0);
@@ -157,7 +157,7 @@ export class PendingCalls {
     this.#calls.delete(call);
     this.#bytes -= call.bytes;
     this.#keepAlive.release();
-    if (call.signal !== undefined) this.#signals.delete(call, call.signal);
+    call.stopListening?.();
     if (this.#calls.size === 0) this.onIdle?.();
     return true;
   }

@@ -1,10 +1,10 @@
 import type { RaftError, WatchOptions } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
+import { onAbort } from '@raft/base/helpers';
 import type { RequestChannel } from './channel.js';
 import { type SizeLimits, tooLarge } from './errors.js';
 import type { KeepAlive } from './keep-alive.js';
 import { frameOverhead, type Link } from './link.js';
-import { SignalGroups } from './signals.js';
 import { Watch, type WatchOwner } from './watch.js';
 
 /** A watch without `from` that waits for the node's applied index. */
@@ -17,9 +17,9 @@ interface Start {
 /** Keeps the watches of a client open on whichever node it is connected to. */
 export class Watches implements WatchOwner {
   readonly keepAlive: KeepAlive;
-  readonly #active = new Set<Watch>();
+  /** Each watch, with the function that stops listening to its signal. */
+  readonly #active = new Map<Watch, () => void>();
   readonly #byId = new Map<number, Watch>();
-  readonly #signals = new SignalGroups<Watch>((watch) => watch.abort());
   /** The watches that have something to send. */
   readonly #due = new Set<Watch>();
   #cancelled: number[] = [];
@@ -47,14 +47,14 @@ export class Watches implements WatchOwner {
 
   changed(watch: Watch): void {
     if (this.#closedBy !== undefined) return watch.fail(this.#closedBy);
-    if (watch.signal !== undefined) this.#signals.add(watch, watch.signal);
-    this.#active.add(watch);
+    const stopListening = this.#active.get(watch) ?? onAbort(watch.signal, () => watch.abort());
+    this.#active.set(watch, stopListening);
     this.#due.add(watch);
     this.#channel.wake();
   }
 
   ended(watch: Watch): void {
-    if (watch.signal !== undefined) this.#signals.delete(watch, watch.signal);
+    this.#active.get(watch)?.();
     this.#active.delete(watch);
     this.#due.delete(watch);
     if (!this.#byId.delete(watch.id)) return;
@@ -102,14 +102,14 @@ export class Watches implements WatchOwner {
     this.#unasked = [];
     this.#cancelled = [];
     this.#byId.clear();
-    for (const watch of this.#active) {
+    for (const watch of this.#active.keys()) {
       watch.id = watch.credit = 0;
       this.#due.add(watch);
     }
   }
 
   failAll(error: RaftError): void {
-    for (const watch of this.#active) watch.fail(error);
+    for (const watch of this.#active.keys()) watch.fail(error);
   }
 
   close(reason: RaftError): void {

@@ -17,6 +17,10 @@ export class QueueGrowth {
   #shortestMs = 0;
   #isFlooded = false;
 
+  get isFlooded(): boolean {
+    return this.#isFlooded;
+  }
+
   joined(deadline: number, timeoutMs: number): Burst {
     this.#joined++;
     this.#shortestMs = this.#burst === null ? timeoutMs : Math.min(this.#shortestMs, timeoutMs);
@@ -33,7 +37,7 @@ export class QueueGrowth {
    * The queue has passed on all that it can for now. The callers of `returning` commands in the log may call again once
    * they have their results, which lengthens the queue and is no flood.
    */
-  endTurn(now: number, isEmpty: boolean, returning: number): void {
+  endTurn(now: number, isEmpty: boolean, returning = 0): void {
     if (isEmpty) {
       this.#isFlooded = false;
       this.#burst = null;

@@ -9,7 +9,7 @@ export class SequenceWindow {
    */
   private readonly open = new Map<number, number>();
 
-  constructor(private next: number) {}
+  constructor(protected next: number) {}
 
   /** The sequence number of a new command. */
   take(): number {

@@ -9,13 +9,8 @@ export function neededMs(tripMs: number): number {
 
 /**
  * Whether a queued call has used half of its timeout, and has less than `needsMs` left. The first condition keeps a wrong
- * estimate from rejecting calls that hardly wait. `@raft/client` has the same rule for its own queues.
+ * estimate from rejecting calls that hardly wait.
  */
-export function isTooLate(
-  call: { readonly deadline: number; readonly timeoutMs: number },
-  now: number,
-  needsMs: number,
-): boolean {
-  const leftMs = call.deadline - now;
-  return leftMs < needsMs && leftMs < call.timeoutMs / 2;
+export function isTooLate(leftMs: number, timeoutMs: number, needsMs: number): boolean {
+  return leftMs < needsMs && leftMs < timeoutMs / 2;
 }

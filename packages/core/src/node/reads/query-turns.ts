@@ -62,7 +62,7 @@ export class QueryTurns {
     const needsMs = this.#spentMs + lateCheckMs;
     const newest = waiting.at(-1);
     // If even the newest read cannot finish, a rejection helps nobody.
-    const helpsNewest = newest !== undefined && !isTooLate(newest, now, needsMs);
+    const helpsNewest = newest !== undefined && !isTooLate(newest.deadline - now, newest.timeoutMs, needsMs);
     let error: RaftError | undefined;
     this.#waiting = [];
     this.#spentMs = 0;
@@ -70,7 +70,7 @@ export class QueryTurns {
     if (!isHeld) this.#release();
     for (const read of waiting) {
       if (read.settled) continue;
-      if (helpsNewest && isTooLate(read, now, needsMs)) {
+      if (helpsNewest && isTooLate(read.deadline - now, read.timeoutMs, needsMs)) {
         error ??= noTurn();
         calls.reject(read, error);
       } else if (isHeld) read.reached(applied.current);

@@ -178,7 +178,8 @@ export class FlowControl<R> {
     // A call that waits only for the write in flight is no sign of overload, however slow that write is.
     const isOverloaded = isServing && (window.hasHeldBack || queue.bytes > roomBytes);
     const mustYield = (call: ApplyCall<R>): boolean =>
-      isTooLate(call, now, needsMs) && (this.#helpsNewest(call, now, needsMs) || this.#isHopeless(call, now));
+      isTooLate(call.deadline - now, call.timeoutMs, needsMs) &&
+      (this.#helpsNewest(call, now, needsMs) || this.#isHopeless(call, now));
     let bytesAhead = -roomBytes;
     let hasSettled = false;
     let error: RaftError | undefined;
@@ -202,7 +203,7 @@ export class FlowControl<R> {
   /** Whether the rejection of a late call makes room for a newer call that needs the room, and can still finish. */
   #helpsNewest({ burst, timeoutMs }: ApplyCall<R>, now: number, needsMs: number): boolean {
     const newest = this.lanes.ordinary.queue.all.at(-1)!;
-    if (newest.settled || isTooLate(newest, now, needsMs)) return false;
+    if (newest.settled || isTooLate(newest.deadline - now, newest.timeoutMs, needsMs)) return false;
     return this.#growth.isFloodedSince(burst, timeoutMs);
   }
 
@@ -219,7 +220,10 @@ export class FlowControl<R> {
   /** Whether the first call of the queue is so far from its deadline that it needs no estimate, as is usual. */
   #isFarFromLate(now: number, roomBytes: number): boolean {
     const { first } = this.lanes.ordinary.queue;
-    return first === undefined || (roomBytes > 0 && !isTooLate(first, now, Number.POSITIVE_INFINITY));
+    return (
+      first === undefined ||
+      (roomBytes > 0 && !isTooLate(first.deadline - now, first.timeoutMs, Number.POSITIVE_INFINITY))
+    );
   }
 }
 

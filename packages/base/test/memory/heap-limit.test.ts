@@ -1,6 +1,6 @@
 import { heapBytes, parentMemoryLimitBytes } from '@raft/base/helpers';
 import { expect, it, vi } from 'vitest';
-import { memoryLimitBytes } from '../../../base/src/memory/memory-limit.js';
+import { memoryLimitBytes } from '../../src/memory/memory-limit.js';
 
 const MiB = 1024 * 1024;
 

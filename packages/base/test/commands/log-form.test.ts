@@ -1,7 +1,7 @@
 import { fromLogForm, isLogForm } from '@raft/base/helpers';
 import { expect, it } from 'vitest';
-import { encodeWithAttachments } from '../../../../base/src/commands/attachments.js';
-import type { Attachment } from '../../../src/index.js';
+import { encodeWithAttachments } from '../../src/commands/attachments.js';
+import type { Attachment } from '../../src/index.js';
 
 const text = 'b:QUJD';
 const command = { one: { value: text, other: text }, two: { value: text } };

@@ -1,6 +1,6 @@
 import dns from 'node:dns';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { resolveName } from '../../base/src/network/resolve.js';
+import { resolveName } from '../../src/network/resolve.js';
 
 it('calls dns.lookup once at a time for each name, and again after a result or an error', async () => {
   const lookup = vi.spyOn(dns, 'lookup').mockImplementation(() => {});

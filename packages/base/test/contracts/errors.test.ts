@@ -17,8 +17,10 @@ const classifiers = { isFatal, isIndeterminate, isNoLeaderError, isNotLeaderErro
 const notLeader = { nodeId: 'a', leaderId: 'b', leaderAddress: 'host:7000' };
 
 /** The class as another installed copy of this package has it. */
-async function otherCopy(): Promise<typeof import('../src/contracts/errors.js')> {
-  return import('../src/contracts/errors.js?other' as string) as Promise<typeof import('../src/contracts/errors.js')>;
+async function otherCopy(): Promise<typeof import('../../src/contracts/errors.js')> {
+  return import('../../src/contracts/errors.js?other' as string) as Promise<
+    typeof import('../../src/contracts/errors.js')
+  >;
 }
 
 /** What a careless caller may throw. */

@@ -1,6 +1,6 @@
 import { Names } from '@raft/base/helpers';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
+import { after, clock } from '../../../../tooling/vitest/virtual-clock.ts';
 
 const notFound = new Error('ENOTFOUND');
 
