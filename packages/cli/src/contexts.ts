@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
-import { makeDirectoryDurably, replaceDurably } from '@raft/core/internal';
+import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import type { TlsPaths } from './connection/tls.js';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';

@@ -3,7 +3,7 @@ import { access, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
 import type { ConfiguredStorage } from '@raft/config';
-import { otherOwnerAdvice } from '@raft/core/internal';
+import { otherOwnerAdvice } from '@raft/core/storage';
 
 /** Rejects unless an embedded store can be created, or written, where its configuration puts it. */
 export async function checkStoragePlace({ path }: ConfiguredStorage): Promise<void> {

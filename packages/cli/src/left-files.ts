@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { ConfiguredStorage } from '@raft/config';
-import { chown } from '@raft/core/internal';
+import { chown } from '@raft/core/storage';
 import type { Terminal } from './output/terminal.js';
 
 /**

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ConfiguredStorage } from '@raft/config';
 import { RaftError } from '@raft/core';
-import { restoreMarker } from '@raft/core/internal';
+import { restoreMarker } from '@raft/core/storage';
 import type { Terminal } from './output/terminal.js';
 
 /** Call after a restore or recovery. That has succeeded by then, so a failure here is only a note. */

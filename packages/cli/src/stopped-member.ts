@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
 import { type ConfiguredStorage, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type Storage } from '@raft/core';
-import { otherOwnerAdvice, storeTypesIn } from '@raft/core/internal';
+import { otherOwnerAdvice, storeTypesIn } from '@raft/core/storage';
 import { KvStateMachine } from '@raft/kv';
 import type { Io } from './io.js';
 import type { Terminal } from './output/terminal.js';

@@ -1,4 +1,3 @@
-import { countFailedCalls } from '@raft/core/internal';
 import type { AnyNode } from './contracts.js';
 
 /** Each reason becomes a series of a metric, so a client cannot add its own. */
@@ -21,7 +20,7 @@ export function countUnsentWrites(node: AnyNode, counts: unknown): void {
     const commands: unknown = Object(counts)[reason];
     if (typeof commands !== 'number' || !Number.isInteger(commands)) continue;
     if (commands <= 0 || commands > maxCount) continue;
-    if (reason === 'throttled') countFailedCalls(node, { reason: 'RAFT_OVERLOADED', commands }, { isThrottled: true });
-    else countFailedCalls(node, { reason, commands });
+    if (reason === 'throttled') node.countFailedCalls({ reason: 'RAFT_OVERLOADED', commands }, { isThrottled: true });
+    else node.countFailedCalls({ reason, commands });
   }
 }

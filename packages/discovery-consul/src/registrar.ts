@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { DiscoveredNode } from '@raft/core';
-import type { Registrar, Renewal } from '@raft/core/internal';
+import type { Registrar, Renewal } from '@raft/core/discovery';
 import type Consul from 'consul';
 import type { Agents } from './agents.js';
 import { describes, type HealthEntry, idKey, isSuspected, modifyIndexOf, readRights } from './catalog.js';

@@ -1,7 +1,13 @@
 import { viaProxy } from '@raft/base/helpers';
 import type { DiscoveredNode, Discovery } from '@raft/core';
-import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
-import { RegistrationKeeper } from '@raft/core/internal';
+import {
+  pause,
+  RegistrationKeeper,
+  type RegistryBackend,
+  type RegistryView,
+  registration,
+  registryDiscovery,
+} from '@raft/core/discovery';
 import { Connection } from './connection.js';
 import { checkCredentials } from './credentials.js';
 import { etcdUrl } from './etcd-client.js';

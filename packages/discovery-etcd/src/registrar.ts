@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import type { DiscoveredNode } from '@raft/core';
-import type { Registrar, Renewal } from '@raft/core/internal';
+import type { Registrar, Renewal } from '@raft/core/discovery';
 import {
   type Etcd3,
   EtcdAuthenticationFailedError,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { silentLogger } from '@raft/core';
-import { storeTypesIn } from '@raft/core/internal';
+import { storeTypesIn } from '@raft/core/storage';
 import { joinCluster } from '@raft/node';
 import { afterAll, expect, it, vi } from 'vitest';
 

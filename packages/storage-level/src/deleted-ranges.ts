@@ -1,5 +1,5 @@
-import { formatKey } from '@raft/core/internal';
 import type { KeyRange } from '@raft/core/storage';
+import { formatKey } from '@raft/core/storage';
 import type { Tables } from './tables.js';
 
 export const allKeys: KeyRange = { start: Buffer.of(0), end: formatKey };

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { confirmed, otherStoreType, type SideFiles, storeTypesIn, syncDirectory } from '@raft/core/internal';
 import type { StoreErrors } from '@raft/core/storage';
+import { confirmed, otherStoreType, type SideFiles, storeTypesIn, syncDirectory } from '@raft/core/storage';
 import { isCorrupt, validPrefix } from './log-files.js';
 import { decodeMark, fileName, logsIn } from './log-tracker.js';
 import { contentOf, type Manifest, readManifest } from './manifest.js';

@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type SideFiles, syncDirectory } from '@raft/core/internal';
+import { type SideFiles, syncDirectory } from '@raft/core/storage';
 
 /** The name of a log or table. */
 export const fileName = (number: number, extension: string): string =>

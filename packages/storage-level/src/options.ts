@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { type LoggerLike, RaftError, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/internal';
+import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 import type { LevelDatabase } from './database.js';
 
 /** Options of `levelStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */

@@ -1,7 +1,6 @@
 import { closeSync, openSync, statSync } from 'node:fs';
 import { endianness } from 'node:os';
-import type { SideFiles } from '@raft/core/internal';
-import type { StoreErrors } from '@raft/core/storage';
+import type { SideFiles, StoreErrors } from '@raft/core/storage';
 import { validateFile } from './validate.js';
 
 /** LMDB's file layout depends on the platform. `validateFile` supports only this one. */

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { type LoggerLike, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/internal';
+import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 
 /** Options of `lmdbStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface LmdbStorageOptions {

@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
-import { type Claim, claim, otherStoreType, storeTypeOfFile } from '@raft/core/internal';
 import type { StoreErrors } from '@raft/core/storage';
+import { type Claim, claim, otherStoreType, storeTypeOfFile } from '@raft/core/storage';
 import { tryLock } from 'fs-native-extensions';
 
 /**

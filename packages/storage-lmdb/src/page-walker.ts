@@ -1,6 +1,6 @@
 import { fstatSync } from 'node:fs';
-import { readAt } from '@raft/core/internal';
 import type { StoreErrors } from '@raft/core/storage';
+import { readAt } from '@raft/core/storage';
 import { type Meta, numberAt, pageFlags, pageHeaderBytes, type Tree } from './pages.js';
 
 const nodeHeaderBytes = 8;

@@ -1,4 +1,4 @@
-import { readAt } from '@raft/core/internal';
+import { readAt } from '@raft/core/storage';
 
 /*
  * LMDB's file (data version 2, 64 bits, little-endian), as far as it is needed to validate it.

@@ -1,5 +1,4 @@
-import { RecoverableStorage } from '@raft/core/internal';
-import { type MaintainedStorage, StoreErrors } from '@raft/core/storage';
+import { type MaintainedStorage, RecoverableStorage, StoreErrors } from '@raft/core/storage';
 import { LmdbEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type LmdbSettings, type LmdbStorageOptions, settingsFrom } from './options.js';

@@ -1,6 +1,5 @@
 import { fstatSync } from 'node:fs';
-import { currentFormat, isOneBitApart, readAt } from '@raft/core/internal';
-import { checksum, type StoreErrors } from '@raft/core/storage';
+import { checksum, currentFormat, isOneBitApart, readAt, type StoreErrors } from '@raft/core/storage';
 import { type Entry, PageWalker } from './page-walker.js';
 import { type Meta, numberAt, readMeta, type Tree, treeAt, treeBytes } from './pages.js';
 

@@ -1,6 +1,6 @@
 import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SqlStep } from '@raft/core/internal';
+import type { SqlStep } from '@raft/core/storage';
 import type { Client, QueryConfig, QueryResult } from 'pg';
 import { type Claimant, claimSchema } from './claim.js';
 import { newClient } from './client.js';

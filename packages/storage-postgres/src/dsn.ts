@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
-import type { OptionRule } from '@raft/core/internal';
+import type { OptionRule } from '@raft/core/storage';
 import pg, { type ClientConfig } from 'pg';
 
 /** Parameters of a DSN that name files, with the option of `tls.connect` that each is read into. */

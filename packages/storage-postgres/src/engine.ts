@@ -1,6 +1,6 @@
 import { type BatchOp, RaftError, type RangeOptions } from '@raft/core';
-import { claimName, planSql } from '@raft/core/internal';
 import type { KeyRange, StorageEngine, StoredRecord, StoreErrors } from '@raft/core/storage';
+import { claimName, planSql } from '@raft/core/storage';
 import type { QueryConfig } from 'pg';
 import { newClient } from './client.js';
 import type { Connection, Row } from './connection.js';

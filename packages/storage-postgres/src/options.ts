@@ -1,6 +1,6 @@
 import type { ConnectionOptions } from 'node:tls';
 import { type LoggerLike, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, type OptionRule, withDefaults } from '@raft/core/internal';
+import { between, checkOptions, isBoolean, isLogger, type OptionRule, withDefaults } from '@raft/core/storage';
 import { hasValidTls, isDsn } from './dsn.js';
 
 /** Options of `postgresStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */

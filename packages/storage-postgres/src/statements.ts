@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { SqlStep } from '@raft/core/internal';
+import type { SqlStep } from '@raft/core/storage';
 import pg, { type QueryConfig } from 'pg';
 import type { PostgresSettings } from './options.js';
 

@@ -16,20 +16,13 @@ const plainErrors = {
     /^@raft\/(base|core)$|\/contracts\/errors\.js$/.test(name) ? inPackage('src/thread/plain-raft-error.ts') : null,
 };
 
-/** The other internal exports need error classes that the worker lacks. */
-const storageOnly = {
-  name: 'storage-only',
-  /** @param {string} name */
-  resolveId: (name) => (name === '@raft/core/internal' ? inPackage('../core/src/storage/internal.ts') : null),
-};
-
 export async function generate() {
   const { output } = await build({
     input: inPackage('src/thread/worker.ts'),
     cwd: inPackage(''),
     platform: 'node',
     resolve: { conditionNames: ['@raft/source', 'default'] },
-    plugins: [plainErrors, storageOnly],
+    plugins: [plainErrors],
     // Helpers that the worker does not use import other error classes.
     shimMissingExports: true,
     treeshake: { moduleSideEffects: false },

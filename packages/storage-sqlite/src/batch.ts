@@ -1,6 +1,6 @@
 import type { BatchOp } from '@raft/core';
-import { planSql, type SqlStep } from '@raft/core/internal';
 import type { MaybePromise } from '@raft/core/storage';
+import { planSql, type SqlStep } from '@raft/core/storage';
 import { type Statements, sql } from './statements.js';
 import { perform, type Steps } from './steps.js';
 

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
-import { syncDirectory } from '@raft/core/internal';
 import type { StoreErrors } from '@raft/core/storage';
+import { syncDirectory } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow } from './driver.js';
 import { applicationId, formatVersion } from './file-header.js';
 import type { FileSettings } from './options.js';

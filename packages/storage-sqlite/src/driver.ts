@@ -1,5 +1,4 @@
-import type { SqlValue } from '@raft/core/internal';
-import type { MaybePromise } from '@raft/core/storage';
+import type { MaybePromise, SqlValue } from '@raft/core/storage';
 
 /** A row by the names of its columns; blobs as `Uint8Array`, integers as `number`. */
 export type SqliteRow = Readonly<Record<string, unknown>>;

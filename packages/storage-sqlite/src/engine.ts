@@ -1,7 +1,7 @@
 import { closeSync, openSync } from 'node:fs';
 import type { BatchOp, RangeOptions } from '@raft/core';
-import { chainResult, descriptorsOf, own } from '@raft/core/internal';
 import type { BatchSize, KeyRange, MaybePromise, StorageEngine, StoredRecord, StoreErrors } from '@raft/core/storage';
+import { chainResult, descriptorsOf, own } from '@raft/core/storage';
 import { Checkpointer } from './checkpointer.js';
 import { importNative } from './drivers/import-native.js';
 import { pickDriver } from './drivers/pick.js';

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fstatSync, openSync, rmSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { confirmed, otherStoreType, readAt, type SideFiles, storeTypeOfFile } from '@raft/core/internal';
 import type { StoreErrors } from '@raft/core/storage';
+import { confirmed, otherStoreType, readAt, type SideFiles, storeTypeOfFile } from '@raft/core/storage';
 import { FileHeader, fileHeaderBytes } from './file-header.js';
 import { decodeMark, type SyncMark } from './sync-mark.js';
 import { guessWalHeader, isSamePair, readWalHeader, WalFrames } from './wal-format.js';

@@ -1,6 +1,6 @@
 import type { BatchOp, LoggerLike, RangeOptions } from '@raft/core';
-import { chainResult, SideFiles, translateErrors } from '@raft/core/internal';
 import type { BatchSize, KeyRange, MaybePromise, StorageEngine, StoredRecord, StoreErrors } from '@raft/core/storage';
+import { chainResult, SideFiles, translateErrors } from '@raft/core/storage';
 import { type Database, type DatabaseOptions, openDatabase } from './database.js';
 import type { SqliteConnection } from './driver.js';
 import { lacksTemporaryFile } from './errors.js';

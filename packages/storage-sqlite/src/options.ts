@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { type LoggerLike, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/internal';
+import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 import type { SqliteDriver } from './driver.js';
 import { type SqliteDriverName, sqliteDriverNames } from './drivers/pick.js';
 

@@ -1,7 +1,7 @@
 import { isUint8Array } from 'node:util/types';
 import type { RangeOptions } from '@raft/core';
-import { chainResult } from '@raft/core/internal';
 import type { KeyRange, MaybePromise, StoredRecord } from '@raft/core/storage';
+import { chainResult } from '@raft/core/storage';
 import type { SqliteRow } from './driver.js';
 import { type Statements, sql } from './statements.js';
 

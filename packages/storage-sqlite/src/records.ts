@@ -1,6 +1,6 @@
 import type { BatchOp, RangeOptions } from '@raft/core';
-import { chainResult } from '@raft/core/internal';
 import type { BatchSize, KeyRange, MaybePromise, StoredRecord, StoreErrors } from '@raft/core/storage';
+import { chainResult } from '@raft/core/storage';
 import { applyBatch, applyMerge } from './batch.js';
 import { ChangeBuffer } from './change-buffer.js';
 import { isIntact, pack, unpack } from './packed-batch.js';

@@ -1,5 +1,5 @@
-import { chainResult, type SqlValue } from '@raft/core/internal';
 import type { MaybePromise } from '@raft/core/storage';
+import { chainResult, type SqlValue } from '@raft/core/storage';
 import type { SqliteConnection, SqliteRow, SqliteStatement } from './driver.js';
 
 /*

@@ -1,6 +1,6 @@
 import type { BatchOp, WriteOptions } from '@raft/core';
-import { RecoverableStorage } from '@raft/core/internal';
 import type { MaintainedStorage } from '@raft/core/storage';
+import { RecoverableStorage } from '@raft/core/storage';
 import { SqliteEngine } from './engine.js';
 import { storeErrors } from './errors.js';
 import { type SqliteSettings, type SqliteStorageOptions, settingsFrom } from './options.js';

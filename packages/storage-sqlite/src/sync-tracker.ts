@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readAt, type SideFiles } from '@raft/core/internal';
+import { readAt, type SideFiles } from '@raft/core/storage';
 import { FileHeader, fileHeaderBytes } from './file-header.js';
 import { encodeMark, type SyncMark } from './sync-mark.js';
 import { isSamePair, readWalHeader, WalFrames } from './wal-format.js';

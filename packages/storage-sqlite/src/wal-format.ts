@@ -1,5 +1,5 @@
 import { readSync } from 'node:fs';
-import { readAt } from '@raft/core/internal';
+import { readAt } from '@raft/core/storage';
 
 /*
  * SQLite's write-ahead log (sqlite.org/fileformat2.html#walformat), big-endian.

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { RaftNode } from '@raft/core';
-import { storeTypeOfFile, storeTypesIn } from '@raft/core/internal';
+import { storeTypeOfFile, storeTypesIn } from '@raft/core/storage';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { storageOf } from '../../compat/stores.mjs';

@@ -1,6 +1,5 @@
 import { releaseNumber } from '@raft/base/helpers';
 import { type LogEntry, RaftError } from '@raft/core';
-import { maxCommandBytesOf } from '@raft/core/internal';
 import { leaderUrlOf } from '@raft/middleware/internal';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
@@ -38,7 +37,7 @@ export const inspectionRoutes: readonly Route[] = [
         stats: isUser ? withoutSize : stats,
         cluster: { ...cluster, ...(warnings && { warnings }) },
         release: releaseNumber,
-        maxCommandBytes: maxCommandBytesOf(node),
+        maxCommandBytes: node.maxCommandBytes,
       };
     },
   }),

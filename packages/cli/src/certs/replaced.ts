@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeDirectoryDurably, replaceDurably } from '@raft/core/internal';
+import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import { inspectCertificates } from '@raft/security';
 
 /** Hidden, because a visible folder would fail scripts that run `cp certs/* ...` after a renewal. */

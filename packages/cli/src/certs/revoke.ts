@@ -3,7 +3,7 @@ import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
-import { replaceDurably } from '@raft/core/internal';
+import { replaceDurably } from '@raft/core/storage';
 import { type CertificateAndKey, type CertificateDetails, revokeCertificates } from '@raft/security';
 import { readCertificateFile } from '@raft/security/internal';
 import { checkWritable } from '../files.js';

@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { invalidArgument } from '@raft/base/helpers';
 import { type BackupInfo, RaftError, RaftNode } from '@raft/core';
-import { syncNames } from '@raft/core/internal';
+import { syncNames } from '@raft/core/storage';
 import { decryptBackup, encryptBackup, encryptionKeyId } from '@raft/security';
 import type { Command } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';

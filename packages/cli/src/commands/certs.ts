@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
-import { makeDirectoryDurably } from '@raft/core/internal';
+import { makeDirectoryDurably } from '@raft/core/storage';
 import {
   type CertificateAndKey,
   createAuthority,

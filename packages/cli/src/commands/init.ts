@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
-import { makeDirectoryDurably, syncNames } from '@raft/core/internal';
+import { makeDirectoryDurably, syncNames } from '@raft/core/storage';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { RaftError } from '@raft/core';
-import { makeDirectoryDurably, replaceDurably } from '@raft/core/internal';
+import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import { levelStorage } from '@raft/storage-level';
 import { isMember, isObject, type MemberConfig } from './members.js';
 import { messageOf } from './report.js';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Config } from '@raft/config';
-import { makeDirectoryDurably } from '@raft/core/internal';
+import { makeDirectoryDurably } from '@raft/core/storage';
 import { MemberProcess } from './member-process.js';
 import type { MemberConfig } from './members.js';
 import { until } from './wait.js';

@@ -1,5 +1,5 @@
 import { createRequire, isBuiltin } from 'node:module';
-import { storeTypesIn } from '@raft/core/internal';
+import { storeTypesIn } from '@raft/core/storage';
 
 /**
  * The storage of a node with its data in `folder`: that of existing data, or else SQLite if a driver is there. On Node 20 the

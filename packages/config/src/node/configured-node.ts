@@ -9,7 +9,6 @@ import {
   type RaftTuning,
   type StopOptions,
 } from '@raft/core';
-import { failStart } from '@raft/core/internal';
 import { withDerived } from '../derived.js';
 import type { LoadedConfig } from '../load.js';
 import type { ResolvedConfig } from '../schema/config.js';
@@ -166,7 +165,7 @@ export class ConfiguredNode<
     } catch (error) {
       this.#reloader.stopWatching();
       await stopCompanions(this.#companions).catch(() => {});
-      failStart(this, error);
+      this.failStart(error);
       throw error;
     }
     for (const companion of this.#companions) companion.started?.(this.#reloader.config);

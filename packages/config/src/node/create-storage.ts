@@ -1,6 +1,6 @@
 import { access } from 'node:fs/promises';
 import { type LoggerLike, RaftError, type Storage, silentLogger } from '@raft/core';
-import { otherOwnerAdvice } from '@raft/core/internal';
+import { otherOwnerAdvice } from '@raft/core/storage';
 import { listeningPort, withDerived } from '../derived.js';
 import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
 import type { ResolvedConfig } from '../schema/config.js';

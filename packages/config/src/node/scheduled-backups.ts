@@ -3,7 +3,7 @@ import { readdir, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { type HealthFinding, type Logger, RaftError, RaftNode } from '@raft/core';
-import { makeDirectoryDurably, syncNames } from '@raft/core/internal';
+import { makeDirectoryDurably, syncNames } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
 import { BackupOwners, type Transform } from './backup-owners.js';
 import type { AnyConfiguredNode, Companion } from './companion.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type LoggerLike, memoryStorage, RaftError, type Storage } from '@raft/core';
-import { storeTypesIn } from '@raft/core/internal';
+import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';

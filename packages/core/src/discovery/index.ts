@@ -4,6 +4,7 @@
  */
 
 export { registration } from './registration.js';
+export { type Registrar, RegistrationKeeper, type Renewal } from './registration-keeper.js';
 export {
   pause,
   type RegistryBackend,

@@ -2,6 +2,7 @@ import type {
   CallOptions,
   ClusterInfo,
   Configuration,
+  FailedCalls,
   HealthProbe,
   HealthStatus,
   LogEntry,
@@ -10,7 +11,6 @@ import type {
   NodeState,
   Observer,
   OptionChanges,
-  RaftError,
   RaftEvent,
   RaftTuning,
   Role,
@@ -18,6 +18,7 @@ import type {
   Stats,
   TransportStats,
 } from '@raft/base';
+import { RaftError } from '@raft/base';
 import type { EventListener, RaftEventType, StateAccess } from '@raft/base/helpers';
 import { having, invalidArgument, plainCopy, shown, within } from '@raft/base/helpers';
 import { externalStateOf } from '../disk/checkpoint.js';
@@ -55,6 +56,24 @@ export abstract class ReportingNode {
 
   get clusterId(): string {
     return this.parts.options.clusterId;
+  }
+
+  /** The size limit of this node's commands. */
+  get maxCommandBytes(): number {
+    return this.parts.options.maxCommandBytes;
+  }
+
+  /** @internal Fails a node that was not started, because a step before its `start` has failed. */
+  failStart(error: unknown): void {
+    this.parts.lifecycle.failStart(RaftError.from(error, 'RAFT_INVALID_CONFIG'));
+  }
+
+  /**
+   * Counts writes that have failed in a client or a server of this node, without reaching it. `isThrottled`: a client's
+   * own low limit has rejected them, which says nothing about the cluster.
+   */
+  countFailedCalls(calls: FailedCalls, { isThrottled = false } = {}): void {
+    this.parts.lifecycle.live?.proposalMetrics.count(calls, isThrottled);
   }
 
   get state(): NodeState {

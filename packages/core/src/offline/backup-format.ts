@@ -64,10 +64,7 @@ export async function withBackup<T>(
   }
 }
 
-/**
- * The UUID of the cluster that made a backup. It reads only the header.
- * @internal
- */
+/** The UUID of the cluster that made a backup. It reads only the header. */
 export function clusterUuidOfBackup(stream: AsyncIterable<Uint8Array>): Promise<string | undefined> {
   return withBackup(stream, async ({ header }) => header.snapshot.configuration.origin);
 }

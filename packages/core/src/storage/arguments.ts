@@ -13,7 +13,6 @@ function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || isUint8Array(value);
 }
 
-/** @internal */
 export function checkKey(key: Uint8Array, errors: StoreErrors): void {
   if (!isBytes(key)) throw errors.refused('a key must be a Uint8Array');
   if (key.length === 0) throw errors.refused('a key must not be empty');
@@ -22,12 +21,10 @@ export function checkKey(key: Uint8Array, errors: StoreErrors): void {
   }
 }
 
-/** @internal */
 export function checkRange(start: Uint8Array, end: Uint8Array, errors: StoreErrors): void {
   if (!isBytes(start) || !isBytes(end)) throw errors.refused('the ends of a range must be Uint8Arrays');
 }
 
-/** @internal */
 export function checkLimit({ limit }: RangeOptions, errors: StoreErrors): void {
   if (limit === undefined || (Number.isSafeInteger(limit) && limit > 0)) return;
   throw errors.refused(`limit must be a positive integer, not ${String(limit)}`);
@@ -50,10 +47,7 @@ export interface BatchSize {
   readonly hasRange: boolean;
 }
 
-/**
- * Validates all operations before any is applied, and measures the batch.
- * @internal
- */
+/** Validates all operations before any is applied, and measures the batch. */
 export function checkBatch(ops: readonly BatchOp[], errors: StoreErrors): BatchSize {
   let bytes = 0;
   let hasRange = false;

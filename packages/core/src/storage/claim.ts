@@ -23,10 +23,7 @@ import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
  */
 const claimed = new Set<string>();
 
-/**
- * Makes the names in a directory durable. Windows neither needs it nor can open a directory.
- * @internal
- */
+/** Makes the names in a directory durable. Windows neither needs it nor can open a directory. */
 export function syncDirectory(directory: string): void {
   if (process.platform === 'win32') return;
   const descriptor = openSync(directory, 'r');
@@ -37,10 +34,7 @@ export function syncDirectory(directory: string): void {
   }
 }
 
-/**
- * Makes the content and the name of a file durable.
- * @internal
- */
+/** Makes the content and the name of a file durable. */
 export function syncFile(path: string): void {
   const descriptor = openSync(path, 'r+');
   try {
@@ -101,30 +95,21 @@ function rejectOtherShape(path: string, kind: 'file' | 'directory', errors: Stor
   if (type !== undefined) throw otherStoreType(type, errors);
 }
 
-/**
- * A store's right to its file or directory, in this thread.
- * @internal
- */
+/** A store's right to its file or directory, in this thread. */
 export interface Claim {
   /** The real path, with links resolved. */
   readonly path: string;
   readonly release: () => void;
 }
 
-/**
- * Claims a location that is not a file, by a unique name. Returns a function that releases it.
- * @internal
- */
+/** Claims a location that is not a file, by a unique name. Returns a function that releases it. */
 export function claimName(name: string, errors: StoreErrors): () => void {
   if (claimed.has(name)) throw errors.inUse();
   claimed.add(name);
   return () => claimed.delete(name);
 }
 
-/**
- * Creates what is missing of `path` and claims it. Throws `RAFT_STORAGE_UNAVAILABLE` when that cannot be done.
- * @internal
- */
+/** Creates what is missing of `path` and claims it. Throws `RAFT_STORAGE_UNAVAILABLE` when that cannot be done. */
 export function claim(path: string, kind: 'file' | 'directory', errors: StoreErrors): Claim {
   try {
     rejectOtherShape(path, kind, errors);

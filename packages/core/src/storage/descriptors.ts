@@ -3,7 +3,6 @@ import { fstatSync, readdirSync, statSync } from 'node:fs';
 /**
  * The descriptors that any thread or library of this process has of a file, by whatever path. None on a system that does not
  * list them, such as Windows, whose locks are not dropped by closing another descriptor.
- * @internal
  */
 export function descriptorsOf(path: string): number[] {
   const { dev, ino } = statSync(path, { bigint: true });

@@ -20,11 +20,7 @@ const maxDistrustMs = 60_000;
 /** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;
 
-/**
- * Tracks whether one kind of disk operation has recently been quick enough to run synchronously on the event loop.
- *
- * @internal
- */
+/** Tracks whether one kind of disk operation has recently been quick enough to run synchronously on the event loop. */
 export class DiskSpeed {
   /** The longest time that counts as quick. */
   static readonly quickMs: number = quickMs;

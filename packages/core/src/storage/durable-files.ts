@@ -11,10 +11,7 @@ function throwUnlessUnsupported(error: unknown): void {
   if (!unsupported.has((error as NodeJS.ErrnoException).code)) throw error;
 }
 
-/**
- * Makes the names in a directory durable, where the system allows it.
- * @internal
- */
+/** Makes the names in a directory durable, where the system allows it. */
 export async function syncNames(directory: string): Promise<void> {
   if (process.platform === 'win32') return;
   await open(directory, 'r')
@@ -22,10 +19,7 @@ export async function syncNames(directory: string): Promise<void> {
     .catch(throwUnlessUnsupported);
 }
 
-/**
- * Creates a directory with its parents. Returns the first one that was missing.
- * @internal
- */
+/** Creates a directory with its parents. Returns the first one that was missing. */
 export async function makeDirectoryDurably(directory: string, mode = 0o777): Promise<string | undefined> {
   const firstCreated = await mkdir(directory, { recursive: true, mode });
   for (const parent of parentsOfCreated(directory, firstCreated)) await syncNames(parent);
@@ -34,7 +28,6 @@ export async function makeDirectoryDurably(directory: string, mode = 0o777): Pro
 
 /**
  * Replaces a small file through `draft`, a path in the same directory. A power cut leaves the old content or the new.
- * @internal
  */
 export function replaceDurably(file: string, text: string, draft: string, mode = 0o666): void {
   try {

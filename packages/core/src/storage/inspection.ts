@@ -2,10 +2,7 @@ import { readSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { StoreErrors } from './errors.js';
 
-/**
- * `length` bytes of a file from `position`; fewer where it ends.
- * @internal
- */
+/** `length` bytes of a file from `position`; fewer where it ends. */
 export function readAt(descriptor: number, position: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafe(length);
   return bytes.subarray(0, readSync(descriptor, bytes, 0, length, position));
@@ -14,7 +11,6 @@ export function readAt(descriptor: number, position: number, length: number): Bu
 /**
  * Inspects files before their lock is held. Another process may be writing them, which can look like corruption: so a
  * finding, returned or thrown, counts only when a second inspection agrees.
- * @internal
  */
 export function confirmed<Finding>(inspect: () => Finding | undefined, errors: StoreErrors): Finding | undefined {
   const attempt = (): { readonly finding?: Finding | undefined; readonly error?: unknown } => {

@@ -1,18 +1,11 @@
 import { RaftError } from '@raft/base';
 
-/**
- * Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`.
- * @internal
- */
+/** Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`. */
 export type OptionRule = (value: unknown) => string | undefined;
 
-/** @internal */
 export const isBoolean: OptionRule = (value) => (typeof value === 'boolean' ? undefined : 'must be true or false');
 
-/**
- * An integer number of `unit` from `min` to `max`, inclusive.
- * @internal
- */
+/** An integer number of `unit` from `min` to `max`, inclusive. */
 export function between(min: number, max: number, unit = 'bytes'): OptionRule {
   return (value) => {
     if (Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max) return undefined;
@@ -20,10 +13,7 @@ export function between(min: number, max: number, unit = 'bytes'): OptionRule {
   };
 }
 
-/**
- * A file or directory path. Rejects names that libraries treat specially, such as `:memory:`.
- * @internal
- */
+/** A file or directory path. Rejects names that libraries treat specially, such as `:memory:`. */
 export const isPath: OptionRule = (value) => {
   if (typeof value !== 'string' || value === '') return 'must be a path';
   if (value !== value.trim()) return 'must not begin or end with white space';
@@ -31,7 +21,6 @@ export const isPath: OptionRule = (value) => {
   return `must be a path, not ${JSON.stringify(value)}; for a store in memory use memoryStorage() of @raft/core`;
 };
 
-/** @internal */
 export const isLogger: OptionRule = (value) =>
   typeof value === 'object' && value !== null && 'warn' in value ? undefined : 'must be a Logger';
 
@@ -42,10 +31,7 @@ export interface OptionRules {
   readonly required: Readonly<Record<string, string>>;
 }
 
-/**
- * Throws `RAFT_INVALID_CONFIG`, listing all problems. `factory` names the function that received the options.
- * @internal
- */
+/** Throws `RAFT_INVALID_CONFIG`, listing all problems. `factory` names the function that received the options. */
 export function checkOptions(factory: string, options: object, { rules, required }: OptionRules): void {
   const given = new Map<string, unknown>(Object.entries(options).filter(([, value]) => value !== undefined));
   const problems = Object.entries(required).flatMap(([name, what]) =>
@@ -60,10 +46,7 @@ export function checkOptions(factory: string, options: object, { rules, required
   throw new RaftError('RAFT_INVALID_CONFIG', `${factory}: ${problems.join('; ')}`, { details: { problems } });
 }
 
-/**
- * Merges the options over their defaults, ignoring those that are `undefined`.
- * @internal
- */
+/** Merges the options over their defaults, ignoring those that are `undefined`. */
 export function withDefaults<Options extends object, Defaults extends object>(
   options: Options,
   defaults: Defaults,

@@ -5,7 +5,6 @@ import { basename, dirname, join, resolve } from 'node:path';
  * Names a file of another user that keeps this process from using `path`, with the command that repairs that. Such
  * files are left by a command that ran with `sudo`. Undefined if there is none. No owner is ever changed here.
  * `directory` is the node's data directory, if `path` lies deeper in it.
- * @internal
  */
 export function otherOwnerAdvice(path: string, directory?: string): string | undefined {
   const uid = process.geteuid?.();
@@ -26,10 +25,7 @@ export function otherOwnerAdvice(path: string, directory?: string): string | und
   return undefined;
 }
 
-/**
- * The command that gives a folder and its content to a user.
- * @internal
- */
+/** The command that gives a folder and its content to a user. */
 export function chown(uid: number, gid: number | undefined, folder: string): string {
   // Given a link, `chown -R` would change only the link.
   const real = realpathSync(folder);

@@ -10,7 +10,6 @@ interface FileLocks {
   tryLock(descriptor: number): boolean;
 }
 
-/** @internal */
 export interface Ownership extends Claim {
   /**
    * Call this instead of `release` if the store could not be opened. It unlocks the owner file, and deletes it only if
@@ -25,7 +24,6 @@ export interface Ownership extends Claim {
  * The POSIX locks of SQLite, LevelDB and RocksDB belong to the process, which loses them when any thread closes any descriptor
  * of the file. So a second store must be rejected before it touches the library's files. This lock belongs to its descriptor,
  * which Node closes when the thread ends. The library's lock still excludes releases that have no owner file.
- * @internal
  */
 export async function own(
   path: string,

@@ -1,16 +1,10 @@
 import type { BatchOp } from '@raft/base';
 import type { KeyRange } from './engine.js';
 
-/**
- * An operation on a single key.
- * @internal
- */
+/** An operation on a single key. */
 export type PointOp = Exclude<BatchOp, { readonly type: 'deleteRange' }>;
 
-/**
- * The ranges that a batch removes, in their order.
- * @internal
- */
+/** The ranges that a batch removes, in their order. */
 export const rangesOf = (ops: readonly BatchOp[]): KeyRange[] => ops.filter((op) => op.type === 'deleteRange');
 
 const isWithin = (key: Uint8Array, { start, end }: KeyRange): boolean =>
@@ -19,7 +13,6 @@ const isWithin = (key: Uint8Array, { start, end }: KeyRange): boolean =>
 /**
  * The same batch for libraries that remove only single keys. `present` has, for each of `rangesOf(ops)`, the keys that the
  * store held in it before the batch.
- * @internal
  */
 export function toPointOps(ops: readonly BatchOp[], present: readonly (readonly Uint8Array[])[]): PointOp[] {
   const points: PointOp[] = [];

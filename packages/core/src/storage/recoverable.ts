@@ -5,7 +5,6 @@ import type { SideFiles } from './side-files.js';
 /**
  * A store that detects when synced writes were lost (see `SideFiles`), and can still be opened with the data that
  * remain.
- * @internal
  */
 export abstract class RecoverableStorage<
   Engine extends StorageEngine & { readonly sideFiles: SideFiles | undefined },

@@ -1,10 +1,7 @@
 import type { BatchOp, KeyValue, RangeOptions, Storage, WriteOptions } from '@raft/base';
 import type { StoreErrors } from './errors.js';
 
-/**
- * The operations of an open store. Unrelated to client sessions. An exception in a method rejects the call.
- * @internal
- */
+/** The operations of an open store. Unrelated to client sessions. An exception in a method rejects the call. */
 export interface StorageSession {
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
   batch(ops: readonly BatchOp[], sync: boolean): Promise<void>;
@@ -14,7 +11,6 @@ export interface StorageSession {
 
 /**
  * Manages a store's open and closed states: runs `open` and `close` in call order, and rejects operations while closed.
- * @internal
  */
 export abstract class SessionStorage<Open extends StorageSession> implements Storage {
   protected readonly errors: StoreErrors;

@@ -43,7 +43,6 @@ export interface SideFilesOptions {
  *
  * The sync mark says how far the data were synced. It is written after a sync has completed and is not synced itself, so it
  * is a lower bound: data that end before it have lost writes. A stale, corrupt or missing mark only detects less.
- * @internal
  */
 export class SideFiles {
   readonly #options: SideFilesOptions;

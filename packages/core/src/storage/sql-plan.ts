@@ -1,16 +1,10 @@
 import type { BatchOp } from '@raft/base';
 import { checksum } from './checksum.js';
 
-/**
- * What is bound to the parameters of a statement.
- * @internal
- */
+/** What is bound to the parameters of a statement. */
 export type SqlValue = Uint8Array | number;
 
-/**
- * One statement of a batch, for a table with the columns key, sum and value.
- * @internal
- */
+/** One statement of a batch, for a table with the columns key, sum and value. */
 export interface SqlStep {
   /** The number of records written; 0 for a deletion. */
   readonly rows: number;
@@ -45,10 +39,7 @@ function planUpsert(ops: readonly SetOp[], from: number, rows: number): SqlStep 
   return { type: 'upsert', rows, params };
 }
 
-/**
- * The statements for a batch. Consecutive `set` operations share one, which halves their cost.
- * @internal
- */
+/** The statements for a batch. Consecutive `set` operations share one, which halves their cost. */
 export function planSql(ops: readonly BatchOp[]): SqlStep[] {
   const steps: SqlStep[] = [];
   for (let at = 0; at < ops.length; ) {

@@ -5,10 +5,7 @@ import { descriptorsOf } from './descriptors.js';
 import type { StoreErrors } from './errors.js';
 import { readAt } from './inspection.js';
 
-/**
- * The embedded stores, as `storage.type` names them.
- * @internal
- */
+/** The embedded stores, as `storage.type` names them. */
 export type StoreType = 'sqlite' | 'level' | 'rocksdb' | 'lmdb';
 
 const libraries: Readonly<Record<StoreType, string>> = {
@@ -25,7 +22,6 @@ const lmdbMagicAt = 24;
 /**
  * Detects the type from the first bytes. A file that this process has open is read through that descriptor, because
  * closing another would drop the process's POSIX locks on it.
- * @internal
  */
 export function storeTypeOfFile(file: string | number): StoreType | undefined {
   const borrowed = typeof file === 'number' ? file : descriptorsOf(file)[0];
@@ -39,10 +35,7 @@ export function storeTypeOfFile(file: string | number): StoreType | undefined {
   }
 }
 
-/**
- * The stores that have data in a node's directory, by the names of the files. None when it cannot be listed.
- * @internal
- */
+/** The stores that have data in a node's directory, by the names of the files. None when it cannot be listed. */
 export function storeTypesIn(directory: string): StoreType[] {
   let names: string[];
   try {
@@ -61,10 +54,7 @@ export function storeTypesIn(directory: string): StoreType[] {
   return types;
 }
 
-/**
- * The error of a store that is pointed at the data of another.
- * @internal
- */
+/** The error of a store that is pointed at the data of another. */
 export function otherStoreType(found: StoreType, errors: StoreErrors): RaftError {
   const message = `the path holds data of ${libraries[found]}. Nothing was changed. Open it with that store, or choose another path`;
   return errors.make('RAFT_INVALID_CONFIG', message, { details: { found } });

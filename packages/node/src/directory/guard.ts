@@ -1,7 +1,7 @@
 import { resolve, sep } from 'node:path';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError, RaftNode } from '@raft/core';
-import { storeTypesIn } from '@raft/core/internal';
+import { storeTypesIn } from '@raft/core/storage';
 import { type MemberSettings, storageOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf, serverProfileOf } from './profile.js';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory } from '@raft/core/internal';
+import { syncDirectory } from '@raft/core/storage';
 
 interface NewFile {
   readonly path: string;

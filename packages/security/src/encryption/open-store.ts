@@ -1,6 +1,6 @@
 import type { BatchOp, KeyValue, LoggerLike, RangeOptions, Storage } from '@raft/core';
-import { checkBatch, checkKey, checkLimit, checkRange, type StorageSession } from '@raft/core/internal';
 import type { StoreErrors } from '@raft/core/storage';
+import { checkBatch, checkKey, checkLimit, checkRange, type StorageSession } from '@raft/core/storage';
 import { BackgroundRekey } from './background.js';
 import { Decryptor } from './decryptor.js';
 import { Encryptor } from './encryptor.js';

@@ -1,4 +1,4 @@
-import type { SqlValue } from '@raft/core/internal';
+import type { SqlValue } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
 
 /** The part of `node:sqlite` that is used, described here because the types of Node 20 do not know the module. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RaftError, type Storage, silentLogger } from '@raft/core';
-import { type Content, contentOf, restoreMarker, storeTypesIn } from '@raft/core/internal';
+import { type Content, contentOf, restoreMarker, storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../../schema/config.js';
 import { isSet, withValues } from '../changes.js';
 import type { Companion } from '../companion.js';

@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
 import { block } from '../../../../../tooling/vitest/virtual-clock.ts';
-import { countFailedCalls } from '../../../src/internal.js';
 import { after, clock } from '../support/clock.js';
 import { never, repeatFor, slowCluster } from '../support/slow-cluster.js';
 
@@ -134,14 +133,14 @@ describe('overload', () => {
 
   it("is not named for a client's own low limit", async () => {
     const { a, findings } = await slowCluster('a');
-    const reject = () => countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 1 }, { isThrottled: true });
+    const reject = () => a.countFailedCalls({ reason: 'RAFT_OVERLOADED', commands: 1 }, { isThrottled: true });
     await repeatFor(8_000, () => after(500).then(reject));
     expect(await findings()).toEqual({});
   });
 
   it('is not named for one burst, or for an import that fits', async () => {
     const { a, findings } = await slowCluster('a');
-    countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 10_000 });
+    a.countFailedCalls({ reason: 'RAFT_OVERLOADED', commands: 10_000 });
     const writes = Promise.all(Array.from({ length: 300 }, () => a.apply({ ms: 50 })));
     await after(8_000);
     expect(await findings()).toEqual({});
