@@ -482,21 +482,21 @@ importers:
         specifier: workspace:^
         version: link:../base
       '@raft/client-server':
-        specifier: workspace:~
+        specifier: workspace:^
         version: link:../client-server
-      '@raft/core':
-        specifier: workspace:~
-        version: link:../core
       '@raft/middleware':
-        specifier: workspace:~
+        specifier: workspace:^
         version: link:../middleware
       '@raft/security':
-        specifier: workspace:~
+        specifier: workspace:^
         version: link:../security
       ws:
         specifier: ^8.23.2
         version: 8.23.2
     devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
@@ -655,10 +655,10 @@ importers:
       '@raft/base':
         specifier: workspace:^
         version: link:../base
-      '@raft/core':
-        specifier: workspace:~
-        version: link:../core
     devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv

@@ -20,9 +20,9 @@ function write(path, content) {
   writeFileSync(join(root, path), typeof content === 'string' ? content : `${JSON.stringify(content, null, 2)}\n`);
 }
 
-// A package with one entry point, whose only peer is the core.
+// A package with one entry point, that depends on base, and whose only peer is the core.
 const model = 'packages/discovery-dns';
-const own = { dependencies: undefined, devDependencies: { '@raft/core': 'workspace:*' } };
+const own = { dependencies: { '@raft/base': 'workspace:^' }, devDependencies: { '@raft/core': 'workspace:*' } };
 mkdirSync(join(root, folder, 'src'), { recursive: true });
 write(`${folder}/package.json`, {
   ...read(`${model}/package.json`),
@@ -31,7 +31,10 @@ write(`${folder}/package.json`, {
   version: '0.1.0',
   description,
 });
-write(`${folder}/tsconfig.json`, { ...read(`${model}/tsconfig.json`), references: [{ path: '../core' }] });
+write(`${folder}/tsconfig.json`, {
+  ...read(`${model}/tsconfig.json`),
+  references: [{ path: '../base' }, { path: '../core' }],
+});
 write(`${folder}/vitest.config.ts`, "export { default } from '../../tooling/vitest/shared-workers.ts';\n");
 write(`${folder}/README.md`, `# @raft/${name}\n\n${description}.\n`);
 write(`${folder}/src/index.ts`, 'export {};\n');

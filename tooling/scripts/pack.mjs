@@ -1,14 +1,8 @@
 /** `npm run pack`: installs packages into a project, or writes a tarball of each package. */
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join, resolve, sep } from 'node:path';
-import { outputOf, runStep } from '../processes/command.mjs';
-import {
-  inspectProject,
-  installArguments,
-  overrideArguments,
-  rejectSecondTarball,
-  withPeers,
-} from './lib/project-install.mjs';
+import { runStep } from '../processes/command.mjs';
+import { inspectProject, installArguments, rejectSecondTarball, withPeers } from './lib/project-install.mjs';
 import { tarballName, writeTarballs } from './lib/tarballs.mjs';
 import { root } from './lib/workspace.mjs';
 
@@ -50,11 +44,6 @@ async function install(project) {
   });
   if (code !== 0)
     throw new Error('The tarballs are written, but not installed. Fix the cause, and run that line in the project.');
-  const override = manager === 'npm' ? overrideArguments(project) : undefined;
-  if (override !== undefined) {
-    await outputOf('npm', override, { env, cwd: project });
-    process.stdout.write('Added @raft/core to "overrides" in package.json, so that npm keeps to your tarball of it.\n');
-  }
   const usesSqlite = sources.some(({ folder }) => folder === 'node' || folder === 'storage-sqlite');
   if (usesSqlite && process.getBuiltinModule('node:sqlite') === undefined) {
     const add = manager === 'pnpm' ? 'add --allow-build=better-sqlite3' : args[0];

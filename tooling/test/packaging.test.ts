@@ -19,6 +19,7 @@ import { blocksIn } from './manual/pages.ts';
 
 const all = [...packages.values()];
 const isOurs = (name: string) => name.startsWith('@raft/');
+const rangesOf = ({ manifest }) => ({ ...manifest.dependencies, ...manifest.peerDependencies });
 const rootManifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 test.each([...packages])(
@@ -27,7 +28,9 @@ test.each([...packages])(
     const { dependencies, bundleDependencies, peerDependencies, peerDependenciesMeta } = tarballFields(source);
     expect(Object.keys(dependencies).filter(isOurs).sort()).toEqual(bundleDependencies.toSorted());
     expect(Object.keys(peerDependencies).filter(isOurs)).toEqual([]);
-    if (source.folder !== 'core') expect(peerDependenciesMeta['@raft/core']).toEqual({ optional: true });
+    expect(bundleDependencies.filter((name) => ['@raft/base', '@raft/core'].includes(name))).toEqual([]);
+    const beside = ['@raft/base', '@raft/core'].filter((name) => name in rangesOf(source));
+    for (const name of beside) expect(peerDependenciesMeta[name]).toEqual({ optional: true });
   },
 );
 
@@ -105,8 +108,14 @@ describe('the root package, which a git URL installs,', () => {
 describe('installing into a project', () => {
   test('adds the required peers, and lets pnpm run the install scripts that they need', () => {
     const sources = withPeers(['node', '@raft/coordination']);
-    expect(sources.map(({ folder }) => folder)).toEqual(['core', 'kv', 'node', 'coordination']);
+    expect(sources.map(({ folder }) => folder)).toEqual(['base', 'core', 'kv', 'node', 'coordination']);
     expect(installArguments('pnpm', sources)).toEqual(['add', '--allow-build=protobufjs']);
+  });
+
+  test('gives a client and the adapters none of the engine', () => {
+    const sources = withPeers(['client', 'adapters']);
+    expect(sources.map(({ folder }) => folder)).toEqual(['base', 'client', 'kv', 'coordination', 'adapters']);
+    expect(sources.flatMap((source) => tarballFields(source).bundleDependencies)).toEqual([]);
   });
 
   test.each([
@@ -165,6 +174,13 @@ test.each([...packages])(
 );
 
 describe('a release', () => {
+  function setRange(name: string, field: string, needed: string, range: string): void {
+    const ranges = packages.get(name).manifest[field];
+    const before = ranges[needed];
+    ranges[needed] = range;
+    onTestFinished(() => void Object.assign(ranges, { [needed]: before }));
+  }
+
   test('publishes each package after those that it needs', () => {
     const order = inPublishingOrder().map(({ manifest }) => manifest);
     expect(order).toHaveLength(all.length);
@@ -184,6 +200,17 @@ describe('a release', () => {
     expect(['node', 'cli', 'core', 'storage-lmdb'].map(typeOf)).toEqual(['minor', 'minor', undefined, undefined]);
   });
 
+  test('keeps one version for the map and coordination, if only one of them needs the next base', () => {
+    setRange('@raft/kv', 'dependencies', '@raft/base', 'workspace:>=0.1.0');
+    setRange('@raft/coordination', 'dependencies', '@raft/base', 'workspace:^');
+    const releases = [{ name: '@raft/base', type: 'minor' }];
+    followMinorVersions(releases);
+    const [kv, coordination] = ['@raft/kv', '@raft/coordination'].map((one) =>
+      releases.find(({ name }) => name === one),
+    );
+    expect(kv).toMatchObject({ type: 'minor', newVersion: coordination.newVersion });
+  });
+
   // For each format, the minor version that introduces it. A new format needs a new entry, and a `minor` changeset.
   test.each([
     ['@raft/kv', new KvStateMachine().version, { 4: '0.3', 5: '0.4', 6: '0.5', 7: '0.6', 8: '0.7', 9: '0.14' }],
@@ -201,13 +228,11 @@ describe('a release', () => {
   });
 
   test('says in a changelog which new versions a package needs, unless its range is open', () => {
-    const names = ['@raft/core', '@raft/kv', '@raft/storage-postgres'];
-    const { peerDependencies } = packages.get('@raft/storage-postgres').manifest;
-    const range = peerDependencies['@raft/core'];
-    peerDependencies['@raft/core'] = 'workspace:>=0.2.0';
-    onTestFinished(() => void Object.assign(peerDependencies, { '@raft/core': range }));
+    const names = ['@raft/core', '@raft/config', '@raft/storage-lmdb'];
+    setRange('@raft/storage-lmdb', 'peerDependencies', '@raft/core', 'workspace:>=0.2.0');
+    setRange('@raft/config', 'peerDependencies', '@raft/storage-lmdb', 'workspace:>=0.2.0');
     expect(newRequirements(names.map((name) => ({ name, type: 'minor', newVersion: '0.9.0' })))).toMatchObject([
-      { releases: [{ name: '@raft/kv' }], summary: 'Needs `@raft/core` 0.9.0.' },
+      { releases: [{ name: '@raft/config' }], summary: 'Needs `@raft/core` 0.9.0.' },
     ]);
   });
 

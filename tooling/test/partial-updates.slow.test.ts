@@ -1,18 +1,18 @@
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { outputOf } from '../processes/command.mjs';
-import { copyPackage, packages } from '../scripts/lib/packages.mjs';
-import { tarballFields, writeTarballs } from '../scripts/lib/tarballs.mjs';
+import { packages } from '../scripts/lib/packages.mjs';
+import { writeTarballs } from '../scripts/lib/tarballs.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { newFolder } from '../vitest/folders.ts';
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 120_000 });
 
-const core = packages.get('@raft/core');
+const base = packages.get('@raft/base');
 const kv = packages.get('@raft/kv');
 const inVersion = (source, version) => ({ ...source, manifest: { ...source.manifest, version } });
 const vendor = newFolder();
@@ -20,12 +20,8 @@ const tarball = (name, version) => join(vendor, `raft-${name}-${version}.tgz`);
 
 beforeAll(async () => {
   for (const version of ['98.0.0', '99.0.0']) {
-    await writeTarballs(vendor, [inVersion(core, version), inVersion(kv, version)]);
+    await writeTarballs(vendor, [inVersion(base, version), inVersion(kv, version)]);
   }
-  // Up to 0.6.0, a tarball had a range for the core.
-  const fields = { ...tarballFields(kv), peerDependencies: { '@raft/core': '~0.1.0' } };
-  copyPackage(inVersion(kv, '0.1.0'), join(vendor, 'package'), fields);
-  await outputOf('tar', ['-czf', tarball('kv', '0.1.0'), 'package'], { cwd: vendor });
 });
 
 /** A project whose only registry has no package, and records the names of ours that it is asked for. */
@@ -62,8 +58,8 @@ describe.each([
 ])('with $manager', ({ manager, later }) => {
   test('one newer or older tarball leaves a project that loads, and no registry is asked', async () => {
     const { run, expectToLoad } = await newProject();
-    await run(manager, 'add', tarball('core', '98.0.0'), tarball('kv', '98.0.0'));
-    for (const file of [tarball('kv', '99.0.0'), tarball('core', '99.0.0'), tarball('kv', '98.0.0')]) {
+    await run(manager, 'add', tarball('base', '98.0.0'), tarball('kv', '98.0.0'));
+    for (const file of [tarball('kv', '99.0.0'), tarball('base', '99.0.0'), tarball('kv', '98.0.0')]) {
       await run(manager, 'add', file);
       await expectToLoad();
     }
@@ -73,19 +69,20 @@ describe.each([
     }
   });
 
-  test('a tarball without the core asks no registry, and names the core when it is loaded', async () => {
+  test('a tarball without base asks no registry, and names base when it is loaded', async () => {
     const { run, asked, expectToLoad } = await newProject();
     await run(manager, 'add', tarball('kv', '99.0.0'));
     expect(asked).toEqual([]);
-    await expect(expectToLoad()).rejects.toThrow("Cannot find package '@raft/core'");
+    await expect(expectToLoad()).rejects.toThrow("Cannot find package '@raft/base'");
   });
 });
 
-test('after `npm run pack`, a tarball with a range for another core does not remove the core', async () => {
+test('`npm run pack` gives a project without the engine a manifest that npm can install again', async () => {
   const { cwd, run, expectToLoad } = await newProject();
   await run(process.execPath, join(root, 'tooling/scripts/pack.mjs'), cwd, 'kv');
-  for (const args of [['ci'], ['add', tarball('kv', '0.1.0')], ['update'], ['add', tarball('core', '99.0.0')]]) {
-    await run('npm', ...args);
+  for (const command of ['ci', 'update']) {
+    await run('npm', command);
     await expectToLoad();
   }
+  expect(readFileSync(join(cwd, 'package.json'), 'utf8')).not.toContain('@raft/core');
 });

@@ -60,10 +60,17 @@ describe.each(packages)('%s', (folder) => {
     expect(peers.filter((name) => !(name in dependencies || name in peerDependencies))).toEqual([]);
   });
 
-  test('takes the engine as a peer, or else only patches of all our packages that it depends on', () => {
-    const ours = Object.entries(manifest.dependencies ?? {}).filter(([name]) => name.startsWith('@raft/'));
-    if (manifest.dependencies?.['@raft/core']) expect(ours.filter(([, range]) => range !== 'workspace:~')).toEqual([]);
-    if (manifest.name === '@raft/core') expect(manifest.dependencies ?? {}).toEqual({});
+  test('has open ranges, except that an assembly pins its parts and coordination its map', () => {
+    const { name, dependencies = {} } = manifest;
+    const isAssembly = ['@raft/node', '@raft/config', '@raft/cli'].includes(name);
+    const ours = Object.keys(dependencies).filter((one) => one.startsWith('@raft/'));
+    const mayPin = isAssembly || name === '@raft/coordination';
+    expect(ours.filter((one) => dependencies[one] === 'workspace:~')).toEqual(
+      ours.filter((one) => mayPin && one !== '@raft/base'),
+    );
+    if (!isAssembly) expect(ours, 'the engine must be a peer').not.toContain('@raft/core');
+    if (name === '@raft/core') expect(Object.keys(dependencies)).toEqual(['@raft/base']);
+    if (name === '@raft/base') expect(dependencies).toEqual({});
   });
 });
 

@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { npmWorkspaceFolders, packageManagerOf, readManifest } from './package-manager.mjs';
 import { packages } from './packages.mjs';
 import { forTarball, tarballFields } from './tarballs.mjs';
@@ -70,18 +68,4 @@ export function installArguments(manager, sources) {
   const used = sources.flatMap((source) => Object.keys(tarballFields(source).dependencies));
   const built = Object.entries(builds).flatMap(([name, names]) => (used.includes(name) ? names : []));
   return ['add', ...new Set(built.map((name) => `--allow-build=${name}`))];
-}
-
-/**
- * Tarballs up to 0.6.0 have a range for the core. If the project's core is outside it, npm removes the core and asks a registry
- * for another, unless the project overrides the range. npm reads overrides only beside the lockfile. In a workspace
- * it would force the root's core on every member, and look for the tarball in each member's folder.
- * @param {string} project
- * @returns {string[] | undefined} The arguments of npm that add the override, if it is needed.
- */
-export function overrideArguments(project) {
-  const isRoot = existsSync(join(project, 'package-lock.json'));
-  const { overrides, workspaces } = readManifest(project);
-  if (!isRoot || workspaces !== undefined || overrides?.['@raft/core'] !== undefined) return undefined;
-  return ['pkg', 'set', 'overrides.@raft/core=$@raft/core'];
 }

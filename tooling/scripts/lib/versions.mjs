@@ -8,6 +8,18 @@ import { packages, publishedRange } from './packages.mjs';
 import { inPublishingOrder } from './publishing.mjs';
 import { root } from './workspace.mjs';
 
+/** @type {{ fixed: string[][] }} */
+const { fixed } = JSON.parse(readFileSync(join(root, '.changeset/config.json'), 'utf8'));
+
+/** The packages that share a version with this one, and itself. @param {string} name */
+const groupOf = (name) => fixed.find((group) => group.includes(name)) ?? [name];
+
+/** @param {string} name */
+function rangesOf(name) {
+  const manifest = packages.get(name)?.manifest;
+  return { ...manifest?.dependencies, ...manifest?.peerDependencies };
+}
+
 /**
  * Gives each of `packages` its next version. Changesets makes it a major one if it needs the next version of a peer.
  * Below 1.0.0 a minor version says the same, so a package gets there only by a changeset of its own.
@@ -16,7 +28,7 @@ export async function planVersions() {
   const plan = await getReleasePlan(root);
   const requested = plan.changesets.flatMap(({ releases }) => releases);
   for (const release of plan.releases) {
-    const isRequested = requested.some(({ name, type }) => name === release.name && type === 'major');
+    const isRequested = requested.some(({ name, type }) => groupOf(release.name).includes(name) && type === 'major');
     if (release.type === 'major' && release.oldVersion.startsWith('0.') && !isRequested)
       Object.assign(release, minorAfter(release.oldVersion));
   }
@@ -38,7 +50,7 @@ export function followMinorVersions(releases) {
   const isBeyondPatch = (/** @type {string} */ name) => ['minor', 'major'].includes(releaseOf(name)?.type ?? '');
   for (const { manifest } of inPublishingOrder()) {
     const { name, version } = manifest;
-    const ranges = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies });
+    const ranges = groupOf(name).flatMap((member) => Object.entries(rangesOf(member)));
     const follows = ranges.some(([needed, range]) => /^workspace:[~^]$/.test(range) && isBeyondPatch(needed));
     if (!follows || isBeyondPatch(name)) continue;
     const release = releaseOf(name);
@@ -75,8 +87,7 @@ export async function applyVersions(plan) {
 export function newRequirements(releases) {
   const released = releases.filter(({ type }) => type !== 'none');
   return released.flatMap(({ name, type }) => {
-    const manifest = packages.get(name)?.manifest;
-    const ranges = { ...manifest?.dependencies, ...manifest?.peerDependencies };
+    const ranges = rangesOf(name);
     const needed = released.filter((other) => /^workspace:[~^]$/.test(ranges[other.name] ?? ''));
     const summary = `Needs ${needed.map((other) => `\`${other.name}\` ${other.newVersion}`).join(', ')}.`;
     return needed.length === 0 ? [] : { id: `requirements-of-${name}`, summary, releases: [{ name, type }] };
@@ -96,7 +107,7 @@ function copyVersion(name, path, place) {
  */
 function writeRanges({ path, manifest }) {
   const file = join(path, 'package.json');
-  const ranges = { ...manifest.dependencies, ...manifest.peerDependencies };
+  const ranges = rangesOf(manifest.name);
   const text = readFileSync(file, 'utf8').replace(/"(@raft\/[\w-]+)": "workspace:[>^][^"]*"/g, (line, name) =>
     name in ranges ? `"${name}": "workspace:${publishedRange(name, ranges[name] ?? '')}"` : line,
   );
