@@ -487,9 +487,6 @@ importers:
       '@raft/middleware':
         specifier: workspace:^
         version: link:../middleware
-      '@raft/security':
-        specifier: workspace:^
-        version: link:../security
       ws:
         specifier: ^8.23.2
         version: 8.23.2
@@ -500,6 +497,9 @@ importers:
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
+      '@raft/security':
+        specifier: workspace:*
+        version: link:../security
       '@types/ws':
         specifier: ^8.18.1
         version: 8.18.2

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -48,6 +48,7 @@ export function build(root, mutant) {
   const folder = mkdtempSync(join(tmpdir(), 'mutant-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
   cpSync(join(core, 'package.json'), join(folder, 'package.json'));
+  symlinkSync(join(core, 'node_modules'), join(folder, 'node_modules'), 'junction');
   for (const name of readdirSync(join(core, 'src'), { recursive: true, encoding: 'utf8' })) {
     if (!name.endsWith('.ts')) continue;
     const source = changed.get(name.replaceAll(sep, '/')) ?? readFileSync(join(core, 'src', name), 'utf8');

@@ -30,7 +30,7 @@ test('no two mutants have the same name', () => {
 });
 
 test('a mutant whose patch no longer fits survives', () => {
-  const mutant = { name: 'gone', file: 'contracts/errors.ts', find: 'no line of the engine', replace: '' };
+  const mutant = { name: 'gone', file: 'index.ts', find: 'no line of the engine', replace: '' };
   const { done, value } = hunt(root, mutant, { from: 1, count: 1 }, undefined).next();
   expect(done).toBe(true);
   expect(value).toMatchObject({ killed: false, why: 'its patch no longer fits the source' });

@@ -1,4 +1,4 @@
-import type { PlainRequest } from '@raft/middleware/internal';
+import type { PlainRequest } from '@raft/middleware';
 import { page, policy } from './generated/page.js';
 
 /** The dashboard. The page is static and public: it fetches its data from the other routes, with the user's token. */

@@ -1,5 +1,5 @@
+import type { AccessControl } from '@raft/base';
 import type { LoggerLike, TlsOptions } from '@raft/core';
-import type { AccessControl } from '@raft/security';
 
 /** The response to `GET /metrics`. */
 export interface MetricsDocument {
@@ -44,10 +44,10 @@ export interface AdminApiOptions {
   /** The maximum number of open `GET /events` streams. Default 1,024. */
   readonly maxEventStreams?: number;
   /**
-   * Rewrites the text of errors, health checks and `/why`. With `forOperators` of `@raft/config`, custom checks and the errors
-   * of rejected or invalid commands and queries keep their text. A function of your own gets those too. Default: unchanged.
+   * Rewrites the text of errors, health checks and `/why`. If the function has `libraryTextOnly`, it does not get the text of
+   * custom checks, or of rejected or invalid commands and queries. Default: unchanged.
    */
-  readonly reword?: (message: string) => string;
+  readonly reword?: ((message: string) => string) & { readonly libraryTextOnly?: boolean };
   /** Default: silent. */
   readonly logger?: LoggerLike;
 }

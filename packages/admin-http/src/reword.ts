@@ -2,12 +2,9 @@ import { guardCallback, quotesApplication } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import type { AdminApiOptions } from './options.js';
 
-/** A `reword` with this mark is not given an application's text. Any other is, because it may remove secrets. */
-const libraryTextOnly = Symbol.for('raft.libraryTextOnly');
-
 /** Applies the option `reword`. If that fails, the text stays as it is: an error must still reach its caller. */
 export function rewordedText(text: string, { reword }: AdminApiOptions, isCustom = false): string {
-  if (isCustom && libraryTextOnly in Object(reword)) return text;
+  if (isCustom && reword?.libraryTextOnly === true) return text;
   const result: unknown = guardCallback(() => reword?.(text));
   return typeof result === 'string' ? result : text;
 }

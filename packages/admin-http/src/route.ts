@@ -1,6 +1,7 @@
+import type { ServedNode } from '@raft/base';
 import { type AdminOperation, accessTo, type OperationRoute } from '@raft/base/client-protocol';
 import type { Pacer } from '@raft/base/helpers';
-import type { PlainRequest } from '@raft/middleware/internal';
+import type { PlainRequest } from '@raft/middleware';
 import type { z } from 'zod';
 import type { Identities } from './access/identify.js';
 import type { StateCalls } from './access/state-calls.js';
@@ -8,12 +9,11 @@ import type { Collector } from './cluster/collector.js';
 import type { Reword } from './cluster/words.js';
 import type { Caller } from './http/caller.js';
 import type { EventStreams } from './http/event-streams.js';
-import type { AnyNode } from './node.js';
 import type { AdminApiOptions } from './options.js';
 
 /** What every route can use. */
 export interface Services {
-  readonly node: AnyNode;
+  readonly node: ServedNode;
   readonly options: AdminApiOptions;
   /** Rewrites a text for operators, if the options say how. */
   readonly reword: Reword;

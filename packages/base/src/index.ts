@@ -1,5 +1,6 @@
 /** The contracts, errors and types that all `@raft` packages share. `@raft/core` exports them too. */
 
+export type { AddNodeOptions, MembershipOptions, ReachOptions, ReadLogOptions } from './api/admin-options.js';
 export type {
   AppendEntriesRequest,
   AppendEntriesResponse,
@@ -42,6 +43,7 @@ export type {
   TracedStep,
 } from './api/observer.js';
 export type { MemberLink, MemberReport, MemberReportOptions } from './api/report.js';
+export type { ServedNode } from './api/served-node.js';
 export { defaultTuning, type OptionChange, type OptionChanges, type RaftTuning } from './api/tuning.js';
 export type {
   ApplyOptions,
@@ -69,6 +71,17 @@ export type {
 } from './api/types.js';
 export type { WatchBatch, WatchOptions } from './api/watch.js';
 export { jsonCodec, rawCodec } from './commands/codecs.js';
+export type {
+  AccessControl,
+  AccessRequest,
+  AccessRole,
+  AnyPrincipal,
+  AuditRecord,
+  MonitorAccessRequest,
+  Principal,
+  UserAccessRequest,
+  UserPrincipal,
+} from './contracts/access-control.js';
 export type { Clock, Random, Timer } from './contracts/clock.js';
 export type { Command } from './contracts/command.js';
 export type { Configuration, Member, Role } from './contracts/configuration.js';
@@ -136,7 +149,7 @@ export type {
   Watcher,
 } from './contracts/state-machine.js';
 export type { BatchOp, DiskSpace, KeyValue, RangeOptions, Storage, WriteOptions } from './contracts/storage.js';
-export type { TlsCredentials, TlsOptions, TlsSource } from './contracts/tls.js';
+export type { TlsCredentials, TlsListener, TlsOptions, TlsSource } from './contracts/tls.js';
 export type {
   AddressProblem,
   LocalIdentity,

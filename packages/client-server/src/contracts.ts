@@ -1,7 +1,4 @@
-import type { RaftNode, WatchBatch, WatchOptions } from '@raft/core';
-
-/** A node with any state machine. */
-export type AnyNode = RaftNode<never, unknown, never, unknown>;
+import type { MachineCaller, ServedNode, WatchBatch, WatchOptions } from '@raft/base';
 
 /** Moves the frames of one client, reliably and in order. */
 export interface Carrier {
@@ -17,8 +14,9 @@ export interface Carrier {
 }
 
 /** What a connection needs of a node for its commands, queries and watches. */
-export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> &
-  Partial<Pick<RaftNode, 'applyFrame'>> & {
+export type StateCalls = Pick<MachineCaller<unknown, unknown, unknown, unknown>, 'apply' | 'read'> &
+  Pick<ServedNode, 'isLeader'> &
+  Partial<Pick<ServedNode, 'applyFrame'>> & {
     watch(query: unknown, options: WatchOptions): AsyncGenerator<WatchBatch<unknown>>;
   };
 
@@ -26,7 +24,7 @@ export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> &
  * Authorizes a client. It is checked on every request, because credentials can be revoked while a connection is open.
  */
 export interface Permit {
-  /** @internal Takes the place of the node, to check each request or to name its sender. */
+  /** Takes the place of the node, to check each request or to name its sender. */
   readonly calls?: StateCalls;
   /**
    * Runs `call` if the client may use this route of the admin API, such as `POST /nodes/add`. Default: it may use none.

@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { type ClientMessage, clientWindows, decodeBinaryFrame, isBinaryFrame } from '@raft/base/client-protocol';
-import { RaftError } from '@raft/core';
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;

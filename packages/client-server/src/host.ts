@@ -1,12 +1,11 @@
+import type { Codec, ServedNode } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
 import type { ByteBudget, Pacer } from '@raft/base/helpers';
-import type { Codec } from '@raft/core';
-import type { AnyNode } from './contracts.js';
 import type { WatchCount } from './watches.js';
 
 /** What the connections of a server share. */
 export interface Host {
-  readonly node: AnyNode;
+  readonly node: ServedNode;
   readonly codec: Codec<unknown>;
   readonly budget: ByteBudget;
   readonly maxFrameBytes: number;

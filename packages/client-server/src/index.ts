@@ -1,2 +1,2 @@
-export type { Carrier, ClientConnection, ConnectionOptions, Permit } from './contracts.js';
+export type { Carrier, ClientConnection, ConnectionOptions, Permit, StateCalls } from './contracts.js';
 export { ClientServer, type ClientServerOptions } from './server.js';

@@ -1,5 +1,5 @@
+import { RaftError, type RaftEvent, type RaftEventType } from '@raft/base';
 import { adminOperations, callMethod, knownOptions, type OperationName } from '@raft/base/client-protocol';
-import { RaftError, type RaftEvent, type RaftEventType } from '@raft/core';
 import type { Message } from './calls.js';
 import type { Permit } from './contracts.js';
 import { malformed } from './frames.js';

@@ -1,4 +1,4 @@
-import type { AnyNode } from './contracts.js';
+import type { ServedNode } from '@raft/base';
 
 /** Each reason becomes a series of a metric, so a client cannot add its own. */
 const reasons = [
@@ -15,7 +15,7 @@ const reasons = [
 const maxCount = 2 ** 31;
 
 /** Counts the writes that a client reports in a ping. Anything else is ignored, because a later release may send more. */
-export function countUnsentWrites(node: AnyNode, counts: unknown): void {
+export function countUnsentWrites(node: ServedNode, counts: unknown): void {
   for (const reason of reasons) {
     const commands: unknown = Object(counts)[reason];
     if (typeof commands !== 'number' || !Number.isInteger(commands)) continue;

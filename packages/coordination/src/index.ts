@@ -15,6 +15,7 @@ export type {
 export { campaign, type ElectOptions, elect, type Leader, leaderOf, watchLeader } from './locks/election.js';
 export type { Held } from './locks/line.js';
 export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock, withLock } from './locks/lock.js';
+export type { ReadWriteLockOptions } from './locks/read-write-lock.js';
 export {
   listReadWriteLocks,
   type ReadWriteContender,

@@ -12,15 +12,12 @@ function parsed(url: string | null | undefined): URL | null {
 /** The origin of the member's admin API. Use it if one server has both the admin API and the application. */
 export const adminOrigin: UrlOf = ({ adminUrl }) => parsed(adminUrl)?.origin ?? null;
 
-/** `adminServer` of `@raft/admin-http` sets this property of the node to the port that it listens on. */
-const adminServerPort = Symbol.for('@raft/admin-http.port');
-
 /** Whether this node's `adminUrl` leads to a server that has only the admin API. The other members are assumed to be alike. */
 function hasSeparateAdminServer(node: RoutedNode, members: readonly NodeInfo[]): boolean {
   if ('routing' in node) return true;
   const url = parsed(members.find(({ id }) => id === node.nodeId)?.adminUrl);
   if (url === null) return false;
-  return Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === Reflect.get(node, adminServerPort);
+  return Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === node.adminServerPort;
 }
 
 /** The result of an asynchronous `urlOf` is no URL, and its rejection must not end the process. */
@@ -34,7 +31,6 @@ function withoutPromise(url: string | null): string | null {
  * The origin of the leader's application, or null if there is no leader or its URL is unknown.
  *
  * @param urlOf default: the leader's `appUrl`, or else the origin of its `adminUrl` unless that is a separate server
- * @internal
  */
 export function leaderUrlOf(node: RoutedNode, urlOf?: UrlOf): string | null {
   const { nodes } = clusterOf(node);

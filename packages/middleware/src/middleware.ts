@@ -4,7 +4,7 @@ import type { ClusterInfo, NodeInfo, RaftNode } from '@raft/core';
 export type ConsensusNode = Pick<
   RaftNode<never, unknown, never, unknown>,
   'nodeId' | 'clusterId' | 'term' | 'role' | 'leader' | 'isLeader' | 'clusterInfo' | 'stats' | 'catchUp'
->;
+> & { readonly adminServerPort?: number | undefined };
 
 /** The part of the result of `joinCluster` that the middleware uses. */
 export interface JoinedNode extends Omit<ConsensusNode, 'role' | 'clusterInfo' | 'stats'> {

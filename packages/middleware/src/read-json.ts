@@ -6,7 +6,7 @@ import { type BodyReader, bodyOf, discard, type WithBody } from './bodies.js';
 export interface ReadJsonOptions {
   /** The maximum size of the body. Default 2 MiB. */
   readonly maxBytes?: number;
-  /** @internal Decides when the body is parsed, for the admin API. */
+  /** Decides when the body is parsed, for the admin API. */
   readonly schedule?: (parse: () => unknown) => unknown;
 }
 

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Server } from '@grpc/grpc-js';
 import { checkLibrary } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { protoFile } from '@raft/wire/internal';
+import { protoFile } from '@raft/wire/grpc';
 
 /**
  * Adds server reflection, for tools such as grpcurl. Throws `RAFT_INVALID_CONFIG` if its optional packages are missing.

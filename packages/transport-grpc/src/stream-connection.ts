@@ -1,5 +1,5 @@
-import { FramePump } from '@raft/wire/internal';
 import type { Connection, ConnectionEvents } from '@raft/wire/transport';
+import { FramePump } from '@raft/wire/transport';
 import { Checksums } from './checksums.js';
 import { FrameReader } from './frame.js';
 

@@ -1,8 +1,8 @@
 import { type handleUnaryCall, type ServerUnaryCall, type sendUnaryData, status } from '@grpc/grpc-js';
 import { type Message, RaftError, type TransportContext } from '@raft/core';
 import { decodeMessage, encodeMessage } from '@raft/wire';
-import { checkHandshake, decodeHandshake, type Handshake, refusalError, verifiesDiallers } from '@raft/wire/internal';
 import type { TransportSettings } from '@raft/wire/transport';
+import { checkHandshake, decodeHandshake, type Handshake, refusalError, verifiesDiallers } from '@raft/wire/transport';
 import protobuf from 'protobufjs/minimal.js';
 
 type UnaryCall = ServerUnaryCall<Buffer, Buffer>;

@@ -1,7 +1,13 @@
 import type { Socket } from 'node:net';
 import type { TlsOptions } from '@raft/core';
-import { FramePump, remoteOf } from '@raft/wire/internal';
-import { type Connection, type ConnectionEvents, type Entrance, vouchesFor } from '@raft/wire/transport';
+import {
+  type Connection,
+  type ConnectionEvents,
+  type Entrance,
+  FramePump,
+  remoteOf,
+  vouchesFor,
+} from '@raft/wire/transport';
 import { FrameReader } from './frame-reader.js';
 import { SocketWriter } from './socket-writer.js';
 

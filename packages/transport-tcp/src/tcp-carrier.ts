@@ -1,7 +1,6 @@
 import { connect, type LookupFunction, Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { PeerAddress, TransportContext } from '@raft/core';
-import { OpenSockets } from '@raft/wire/internal';
 import {
   type Carrier,
   type Connection,
@@ -10,6 +9,7 @@ import {
   type DialEvents,
   Entrance,
   guardPeer,
+  OpenSockets,
   type TransportSettings,
 } from '@raft/wire/transport';
 import { headerBytes, sealFrame } from './frame.js';

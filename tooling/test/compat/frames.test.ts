@@ -1,6 +1,6 @@
 import { decodeMessage, encodeMessage } from '@raft/wire';
-import { decodeHandshake, decodeHandshakeReply, decompressMessage, supportedVersions } from '@raft/wire/internal';
-import { FrameKind } from '@raft/wire/transport';
+import { decodeHandshakeReply, decompressMessage, supportedVersions } from '@raft/wire/internal';
+import { decodeHandshake, FrameKind } from '@raft/wire/transport';
 import { describe, expect, test } from 'vitest';
 import { Checksums } from '../../../packages/transport-grpc/src/checksums.js';
 import { FrameReader as GrpcReader } from '../../../packages/transport-grpc/src/frame.js';

@@ -11,7 +11,8 @@ import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/c
 import { KvStateMachine } from '@raft/kv';
 import { leastVersion } from '@raft/kv/internal';
 import { joinCluster } from '@raft/node';
-import { checkHandshake, checkReply, supportedVersions } from '@raft/wire/internal';
+import { checkReply, supportedVersions } from '@raft/wire/internal';
+import { checkHandshake } from '@raft/wire/transport';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { versionIn } from '../../compat/checkout.mjs';

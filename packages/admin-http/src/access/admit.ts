@@ -1,8 +1,7 @@
 import type { IncomingMessage } from 'node:http';
+import type { AccessControl, AccessRole as Role, ServedNode } from '@raft/base';
 import { type ApplyOptions, RaftError, type WatchOptions } from '@raft/core';
-import type { AccessControl, Role } from '@raft/security';
 import { callerOf, credentialsOf, validUntilOf } from '../http/caller.js';
-import type { AnyNode } from '../node.js';
 import { Identities, type Identity } from './identify.js';
 import { StateCalls } from './state-calls.js';
 
@@ -24,7 +23,7 @@ export type AdmittedNode = Pick<StateCalls, 'apply' | 'read' | 'watch'> & {
  * @internal
  */
 export function admitter(
-  node: AnyNode,
+  node: ServedNode,
   access: AccessControl,
 ): (message: IncomingMessage, need: Need) => Promise<AdmittedNode> {
   const identities = new Identities(node, access);

@@ -1,13 +1,18 @@
-import type { AccessControl, AccessRequest, GrantedRole, Role } from '@raft/security';
-import type { UserAccessRequest } from '@raft/security/internal';
-import type { AnyNode } from '../node.js';
+import type {
+  AccessControl,
+  AccessRequest,
+  AnyPrincipal,
+  AccessRole as Role,
+  ServedNode,
+  UserAccessRequest,
+} from '@raft/base';
 
 export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate'>;
 
 /** Who has made a request, and what is needed to ask about it again. */
 export interface Identity {
   readonly name: string;
-  readonly role: GrantedRole;
+  readonly role: AnyPrincipal['role'];
   /** It is confined to the keys that its roles in the map allow. */
   readonly isUser: boolean;
   readonly credentials: Credentials;
@@ -24,7 +29,7 @@ export class Identities {
   #catchingUp: Promise<void> | undefined;
 
   constructor(
-    readonly node: AnyNode,
+    readonly node: ServedNode,
     readonly access: AccessControl,
   ) {}
 

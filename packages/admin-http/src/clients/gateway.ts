@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import type { ServedNode } from '@raft/base';
 import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/base/client-protocol';
 import type { ByteBudget } from '@raft/base/helpers';
 import { isTooOld, tooOldError } from '@raft/base/helpers';
@@ -10,7 +11,6 @@ import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes } from '../api.js';
 import { rejectForeignPages } from '../http/browsers.js';
 import { callerOf, credentialsOf, validUntilOf } from '../http/caller.js';
-import type { AnyNode } from '../node.js';
 import type { AdminServerOptions } from '../options.js';
 import { reworded } from '../reword.js';
 import { Permit } from './permit.js';
@@ -28,7 +28,12 @@ export class ClientGateway {
   /** Throws for a host name under which the server must not be used. */
   readonly #checkName: (request: Request) => void;
 
-  constructor(node: AnyNode, options: AdminServerOptions, budget: ByteBudget, checkName: (request: Request) => void) {
+  constructor(
+    node: ServedNode,
+    options: AdminServerOptions,
+    budget: ByteBudget,
+    checkName: (request: Request) => void,
+  ) {
     this.#options = options;
     this.#checkName = checkName;
     const { maxBodyBytes: maxFrameBytes = defaultBodyBytes, maxClientConnections, maxClientWatches } = options;

@@ -1,5 +1,5 @@
+import type { ServedNode } from '@raft/base';
 import { EntryType, type LogEntry, type MemberReport, RaftError } from '@raft/core';
-import type { AnyNode } from '../node.js';
 import { maxEvents, maxSamples, Recorder, type Recording } from './recorder.js';
 import { mergedSamples } from './samples.js';
 import { timelineOf } from './timeline.js';
@@ -27,7 +27,7 @@ function shared<T>(work: () => Promise<T>): () => Promise<T> {
 }
 
 /** A node can have several admin APIs. The first answers the other members, because it has the longest history. */
-const reporters = new WeakMap<AnyNode, Collector>();
+const reporters = new WeakMap<ServedNode, Collector>();
 
 /** Asks the members for their reports when a caller wants the view, and remembers the last of each. */
 export class Collector {
@@ -36,10 +36,10 @@ export class Collector {
   readonly #reports = new Map<string, { readonly report: MemberReport; readonly receivedAt: number }>();
   /** `until` is by the member's clock. */
   readonly #recordings = new Map<string, Recording & { readonly until: number }>();
-  readonly #node: AnyNode;
+  readonly #node: ServedNode;
   readonly #reword: Reword;
 
-  constructor(node: AnyNode, reword: Reword) {
+  constructor(node: ServedNode, reword: Reword) {
     this.#node = node;
     this.#reword = reword;
     this.#recorder = new Recorder(node);

@@ -1,5 +1,5 @@
+import type { ServedNode } from '@raft/base';
 import type { MemberReport, RaftEvent } from '@raft/core';
-import type { AnyNode } from '../node.js';
 import type { Sample } from './types.js';
 
 export const sampleEveryMs = 5_000;
@@ -57,9 +57,9 @@ export class Recorder {
   /** Whether this node has caught up with its leader since the last interruption. Until then, what it commits may be long past. */
   #isCurrent = false;
   #timer: NodeJS.Timeout | undefined;
-  readonly #node: AnyNode;
+  readonly #node: ServedNode;
 
-  constructor(node: AnyNode) {
+  constructor(node: ServedNode) {
     this.#node = node;
     for (const type of recordedTypes) node.on(type, this.#record);
     this.#tick();

@@ -1,6 +1,6 @@
 import { isFixedHost } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { isForbiddenWrite, type PlainRequest } from '@raft/middleware/internal';
+import { isForbiddenWrite, type PlainRequest } from '@raft/middleware';
 
 export function rejectForeignPages(request: PlainRequest, allowedOrigins: readonly string[]): void {
   if (!isForbiddenWrite(request, allowedOrigins)) return;

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
-import type { AccessRequest } from '@raft/security';
+import type { AccessRequest } from '@raft/base';
 
 /** The client of a request. */
 export interface Caller {

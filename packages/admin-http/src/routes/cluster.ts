@@ -1,23 +1,23 @@
+import type { ServedNode } from '@raft/base';
 import { queryFailure } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import * as z from 'zod';
 import { credentialsOf } from '../http/caller.js';
-import type { AnyNode } from '../node.js';
 import { type Route, route } from '../route.js';
 
 /** How long `POST /watch` waits for an event. */
 const watchWaitMs = 2_000;
 
 /** Whether each node runs the map. A state machine never changes, so it is asked once. */
-const runsMap = new WeakMap<AnyNode, boolean>();
+const runsMap = new WeakMap<ServedNode, boolean>();
 
-async function hasMap(node: AnyNode): Promise<boolean> {
+async function hasMap(node: ServedNode): Promise<boolean> {
   if (!runsMap.has(node)) runsMap.set(node, await answersAsMap(node));
   return runsMap.get(node)!;
 }
 
 /** Throws while the node cannot tell, as during its start. */
-async function answersAsMap(node: AnyNode): Promise<boolean> {
+async function answersAsMap(node: ServedNode): Promise<boolean> {
   const wasRunning = node.state === 'running';
   try {
     const { value } = await node.read({ type: 'history' } as never, { consistency: 'local' });

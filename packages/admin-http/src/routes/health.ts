@@ -1,7 +1,7 @@
+import type { ServedNode } from '@raft/base';
 import type { HealthStatus } from '@raft/core';
 import * as z from 'zod';
 import { rewordedAdvice } from '../cluster/words.js';
-import type { AnyNode } from '../node.js';
 import { operationRoute, type Route, route } from '../route.js';
 import { ReadCheck } from './read-check.js';
 
@@ -12,12 +12,12 @@ interface Check {
   readonly isCustom?: boolean;
 }
 
-const readChecks = new WeakMap<AnyNode, ReadCheck>();
+const readChecks = new WeakMap<ServedNode, ReadCheck>();
 
-const hasLeader = (node: AnyNode): boolean => node.leader !== null && (!node.isLeader || node.stats().hasQuorum);
+const hasLeader = (node: ServedNode): boolean => node.leader !== null && (!node.isLeader || node.stats().hasQuorum);
 
 /** A lag in entries would not do: a thousand small ones take a moment, and a hundred large ones can take a minute. */
-async function appliedCheck(node: AnyNode): Promise<Check> {
+async function appliedCheck(node: ServedNode): Promise<Check> {
   const reads = readChecks.get(node) ?? new ReadCheck(node);
   readChecks.set(node, reads);
   if (!hasLeader(node)) {
@@ -28,7 +28,7 @@ async function appliedCheck(node: AnyNode): Promise<Check> {
   return { name: 'applied', ok: failure === null, message: failure ?? 'the last linearizable read succeeded' };
 }
 
-async function readiness(node: AnyNode, excluded: readonly string[]): Promise<readonly Check[]> {
+async function readiness(node: ServedNode, excluded: readonly string[]): Promise<readonly Check[]> {
   const applied = excluded.includes('applied') ? [] : [await appliedCheck(node)];
   const isLed = hasLeader(node);
   const isMember = node.clusterInfo().nodes.some(({ id }) => id === node.nodeId);

@@ -1,6 +1,6 @@
 import { releaseNumber } from '@raft/base/helpers';
 import { type LogEntry, RaftError } from '@raft/core';
-import { leaderUrlOf } from '@raft/middleware/internal';
+import { leaderUrlOf } from '@raft/middleware';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
 import { rewordedAdvice } from '../cluster/words.js';

@@ -1,5 +1,5 @@
+import type { ServedNode } from '@raft/base';
 import { RaftError } from '@raft/core';
-import type { AnyNode } from '../node.js';
 
 /** Longer than an election or a burst of writes delays a read. */
 const readWithinMs = 3_000;
@@ -12,11 +12,11 @@ const unconfirmed = 'no read has completed since this node found its leader';
  * While that is slow, they get the outcome of the previous one.
  */
 export class ReadCheck {
-  readonly #node: AnyNode;
+  readonly #node: ServedNode;
   #failure: string | null = unconfirmed;
   #pending: Promise<void> | undefined;
 
-  constructor(node: AnyNode) {
+  constructor(node: ServedNode) {
     this.#node = node;
   }
 

@@ -1,3 +1,5 @@
+import type { MachineHooks } from '../contracts/machine-hooks.js';
+import type { Holdings } from '../lifecycle/holdings.js';
 import type { ApplyOptions, ApplyResult, ReadOptions, ReadResult } from './types.js';
 import type { WatchBatch, WatchOptions } from './watch.js';
 
@@ -9,6 +11,10 @@ export interface MachineCaller<C, R, Q, A> {
   watch<E = unknown>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>>;
   /** Only a member has it, because a connection numbers its commands by itself. */
   session?(): CommandSession<C, R>;
+  /** The leases and jobs that this process holds through it, for which a graceful stop waits. */
+  readonly holdings?: Holdings;
+  /** Only a connection has them, because it encodes commands for the log itself. The state machine's client fills them in. */
+  readonly commandHooks?: MachineHooks;
 }
 
 /** Applies each command once, however often it is retried. */

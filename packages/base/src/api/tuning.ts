@@ -1,7 +1,4 @@
-/**
- * One row of `tuningOptions`.
- * @internal
- */
+/** One row of `tuningOptions`. */
 export interface TuningOption<Value = number | boolean> {
   /** The key in a configuration file, if there is one. `@raft/config` builds that key from this row. */
   readonly key?: string;
@@ -20,8 +17,6 @@ const minute = 60_000;
 /**
  * The table of all tuning options. The comment on each row also documents that option in `RaftTuning`. `resolveOptions`
  * derives five of the defaults from other options, and their rows show the result for a node that sets none.
- *
- * @internal
  */
 export const tuningOptions = {
   /** Interval between the leader's heartbeats. Default 150. */
@@ -223,10 +218,7 @@ export interface OptionChange {
 /** The changed options by name, including defaults that are derived from a changed option. */
 export type OptionChanges = { readonly [K in keyof RaftTuning]?: OptionChange };
 
-/**
- * The rows of `tuningOptions` as a list.
- * @internal
- */
+/** The rows of `tuningOptions` as a list. */
 export const tuningEntries = Object.entries(tuningOptions) as readonly (readonly [keyof RaftTuning, TuningOption])[];
 
 /** The defaults of all tuning options. */
@@ -234,16 +226,12 @@ export const defaultTuning = column((option) => option.default) as RaftTuning;
 
 /**
  * The default of `snapshotMinBytes`. A lowered threshold asks for more snapshots, which the usual minimum would prevent.
- * @internal
  */
 export function defaultSnapshotMinBytes(threshold: number = defaultTuning.snapshotThreshold): number {
   return threshold > 0 && threshold < defaultTuning.snapshotThreshold ? 0 : defaultTuning.snapshotMinBytes;
 }
 
-/**
- * Which options a running node can change. The others need a restart.
- * @internal
- */
+/** Which options a running node can change. The others need a restart. */
 export const isHotOption = column((option) => option.live === true);
 
 function column<T>(cellOf: (option: TuningOption) => T): Readonly<Record<keyof RaftTuning, T>> {

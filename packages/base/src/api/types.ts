@@ -91,7 +91,7 @@ export interface ReadOptions extends CallOptions {
   readonly maxStalenessMs?: number;
   /** Waits until this index is applied here first: read-your-writes with the index of an `apply`. */
   readonly minIndex?: number;
-  /** @internal */
+  /** For a server: delays the query until there is room for its answer. */
   readonly gate?: Gate;
 }
 

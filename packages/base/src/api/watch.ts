@@ -10,7 +10,7 @@ export interface WatchOptions {
    * comes at once. Default: never.
    */
   readonly progressIntervalMs?: number;
-  /** @internal */
+  /** For a server: delays each batch until there is room for it. */
   readonly gate?: Gate;
 }
 

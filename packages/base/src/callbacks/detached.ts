@@ -12,7 +12,6 @@ const inherited: readonly unknown[] = ['kResourceStore', 'context_frame'];
  *
  * Node has no call for this. A snapshot from the time of import is not enough, because a module can be imported in a
  * request. So this clears what a new resource has inherited.
- * @internal
  */
 export function detached<T>(work: () => T): T {
   const resource = new AsyncResource('RaftBackground');

@@ -20,7 +20,6 @@ function notify(this: AbortSignal): void {
  *
  * Use it for a signal that many calls may share. `addEventListener` compares each new listener with all others, which
  * takes quadratic time, so these listeners share one. They must not throw.
- * @internal
  */
 export function onAbort(signal: AbortSignal | undefined, listener: Listener): () => void {
   if (!signal) return () => {};

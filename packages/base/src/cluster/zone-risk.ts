@@ -29,10 +29,7 @@ export function zoneRiskOf(voters: readonly string[], zones: Zones): string | nu
   return risks.length === 0 ? null : risks.join('; ');
 }
 
-/**
- * The risk after a change of the voters. `isNew` says that it names a zone whose loss the cluster survives today.
- * @internal
- */
+/** The risk after a change of the voters. `isNew` says that it names a zone whose loss the cluster survives today. */
 export function zoneRiskOfChange(
   members: readonly { readonly id: string; readonly zone?: string | undefined }[],
   before: readonly string[],

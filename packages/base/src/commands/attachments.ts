@@ -25,10 +25,7 @@ const shortSeparator = Buffer.from(',"value":');
 /** A command in the short form below this size is parsed at once, which is cheaper than parsing it lazily. */
 const leastUnparsedBytes = 1_024;
 
-/**
- * An attachment as it is in the log: text, or one character per byte for the form `base64`.
- * @internal
- */
+/** An attachment as it is in the log: text, or one character per byte for the form `base64`. */
 export class AttachedValue {
   constructor(
     readonly form: Attachment['form'],
@@ -144,7 +141,6 @@ function decodeShortForm(buffer: Buffer, place: Place): unknown {
 /**
  * Decodes a command for a state machine that stores its values as text: an attached `value` is an `AttachedValue`.
  * Undefined for a command without attachments.
- * @internal
  */
 export function decodeAsAttached(bytes: Buffer): unknown {
   return hasAttachments(bytes) ? decodeWithAttachments(bytes, placeAsItIs) : undefined;
@@ -196,7 +192,7 @@ function ownProperty(holder: Holder, name: string | number): Holder {
  * The attachment behind a property of a command, as it is in the log: text, or one character per byte for the form `base64`.
  * Undefined for an ordinary property.
  *
- * @internal For `@raft/kv`.
+ * For `@raft/kv`.
  */
 export function attachmentAt(
   holder: object,

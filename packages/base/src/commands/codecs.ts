@@ -18,17 +18,12 @@ function encodeJson(value: unknown): Uint8Array {
 /**
  * The JSON text of `holder.value`. Throws `RAFT_INVALID_COMMAND` for a value that JSON would lose, or turn into another
  * type. Lazy properties made by `defineJsonText` are written without being parsed.
- *
- * @internal For the servers of other `@raft` packages.
  */
 export function jsonTextOf(holder: Holder): string {
   return textOf(holder, exact);
 }
 
-/**
- * Like `codec.encode`, but the JSON codec also rejects a `Date` or `Buffer`.
- * @internal
- */
+/** Like `codec.encode`, but the JSON codec also rejects a `Date` or `Buffer`. */
 export function encodeExactly<T>(value: T, codec: Codec<T>): Uint8Array {
   return sharesMemory(codec) ? codec.encode(value) : Buffer.from(jsonTextOf({ value }));
 }
@@ -94,7 +89,6 @@ export const rawCodec: Codec<Uint8Array> = Object.freeze({
 /**
  * Whether a decoded command may share memory with its encoded bytes. This is assumed of every codec except the built-in
  * JSON codec.
- * @internal
  */
 export function sharesMemory<T>(codec: Codec<T>): boolean {
   return codec.encode !== encodeJson || codec.decode !== decodeJson;

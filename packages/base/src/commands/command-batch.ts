@@ -4,7 +4,6 @@ import type { ReceivedCommand } from './log-form.js';
 /**
  * Commands of one client that share their options, and have consecutive sequence numbers. Each has its own entry and
  * outcome, but no promise.
- * @internal
  */
 export interface CommandBatch {
   readonly count: number;
@@ -23,7 +22,6 @@ export interface CommandBatch {
 /**
  * Applies a batch through one `target.apply` call per command. This is for targets that must see every command, such as
  * a subclass that overrides `apply`.
- * @internal
  */
 export function applyOneByOne(
   target: { apply(command: never, options: ApplyOptions): Promise<ApplyResult<unknown>> },

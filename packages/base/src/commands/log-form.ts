@@ -37,7 +37,6 @@ function attachmentsOf<C>(command: C, hooks: MachineHooks<C>): readonly Attachme
 /**
  * Encodes a JSON command as the bytes that the log stores. Throws `RAFT_INVALID_COMMAND` for a value that JSON would
  * lose, such as a `Map`. If the form with attachments exceeds `maxBytes` and plain JSON is smaller, plain JSON is used.
- * @internal
  */
 export function toLogForm<C>(command: C, hooks: MachineHooks<C>, maxBytes = Number.POSITIVE_INFINITY): Buffer {
   const attachments = attachmentsOf(command, hooks);
@@ -57,10 +56,7 @@ export function toLogForm<C>(command: C, hooks: MachineHooks<C>, maxBytes = Numb
   return json.length < attached.length ? json : attached;
 }
 
-/**
- * A client's command, and the form in which it arrived.
- * @internal
- */
+/** A client's command, and the form in which it arrived. */
 export interface ReceivedCommand<C = unknown> {
   readonly command: C;
   readonly bytes?: Buffer;
@@ -70,7 +66,6 @@ export interface ReceivedCommand<C = unknown> {
 /**
  * Decodes a client's bytes. It separates the attachments exactly as every member will when it applies the entry, and
  * parses each of them, so no member can decode the bytes to a different command. Throws if they are malformed.
- * @internal
  */
 export function fromLogForm(bytes: Buffer): ReceivedCommand {
   if (!hasAttachments(bytes)) return { command: JSON.parse(bytes.toString()), bytes, attachments: none };

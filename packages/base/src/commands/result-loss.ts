@@ -17,10 +17,7 @@ export function resultLossOf(result: unknown, isEncoded: boolean): ResultLoss | 
   }
 }
 
-/**
- * What `noteResultLoss` has found for this very object. A copy of it has no note.
- * @internal
- */
+/** What `noteResultLoss` has found for this very object. A copy of it has no note. */
 export function notedLossOf(envelope: object): ResultLoss | undefined {
   return noted.get(envelope);
 }
@@ -28,7 +25,6 @@ export function notedLossOf(envelope: object): ResultLoss | undefined {
 /**
  * Says that `envelope`, the result of a command, holds `result` as encoded JSON. If that has changed a part of it, the
  * caller gets an error. The envelope itself is replicated state, so it cannot say so.
- * @internal
  */
 export function noteResultLoss(envelope: object, result: unknown): void {
   const loss = result === undefined ? null : resultLossOf(result, true);

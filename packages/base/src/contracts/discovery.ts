@@ -103,6 +103,6 @@ export interface Discovery {
   /** Describes the search, based on the latest response of the registry. */
   describe?(): DiscoveryDescription;
   readonly bootstrapRecord?: BootstrapRecord;
-  /** @internal Set while it uses the default place of a registry that other clusters may share: what to set instead. */
+  /** Set while it uses the default place of a registry that other clusters may share: what to set instead. */
   readonly namingAdvice?: string | undefined;
 }

@@ -1,8 +1,6 @@
 /**
  * Lets a server delay a query, or the next batch of a watch, until it has room for the response. A waiting request
  * holds no response in memory.
- *
- * @internal For the servers of other `@raft` packages.
  */
 export interface Gate {
   admits(): boolean;

@@ -10,8 +10,6 @@ function isNativePromise(value: unknown): boolean {
  *
  * `canReject` selects the results whose rejection is caught. The default leaves other objects with a `then` method
  * alone, because calling that can start work, such as a query.
- *
- * @internal
  */
 export function guardCallback<T>(
   callback: () => T,

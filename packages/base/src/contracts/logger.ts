@@ -68,7 +68,6 @@ const guardedLoggers = new WeakSet<AnyLogger>([silentLogger]);
 /**
  * Gives a user's logger pino's interface, and ignores what its methods throw or reject with. They get copies of the
  * fields, because a logger may redact them in place. For `console`, only `info`, `warn` and `error` are used.
- * @internal
  */
 export function toLogger(given: AnyLogger): Logger {
   // As from `isVerbose && logger`.

@@ -14,7 +14,6 @@ export interface Attachment {
 /**
  * Bounds of the date at an entry, from the members' wall clocks. The true date lies between them if a majority of the
  * voters has the right time. A bound is null while the leader knows too few clocks.
- * @internal
  */
 export interface ClockContext {
   readonly earliest: number | null;
@@ -26,25 +25,23 @@ export interface ClockContext {
   readonly beforeStart?: Pick<EntryContext, 'clusterTime' | 'wallTime'> | undefined;
 }
 
-/**
- * @internal The version of each part, by name. A part is a named state machine within the node's: see `VersionedParts`.
- */
+/** The version of each part, by name. A part is a named state machine within the node's: see `VersionedParts`. */
 export type PartVersions = Readonly<Record<string, number>>;
 
 /**
- * @internal The command types of each part, by name, or under '' for a state machine without parts. A part that does
+ * The command types of each part, by name, or under '' for a state machine without parts. A part that does
  * not list its commands is absent.
  */
 export type CommandTypes = Readonly<Record<string, readonly string[]>>;
 
-/** @internal What the code of a state machine can apply. Members and processes of other releases read it. */
+/** What the code of a state machine can apply. Members and processes of other releases read it. */
 export interface MachineCode {
   readonly applicationVersion: number;
   readonly parts?: PartVersions;
   readonly commandTypes?: CommandTypes;
 }
 
-/** @internal What every member must have before a command may enter the log. */
+/** What every member must have before a command may enter the log. */
 export interface CommandNeeds {
   /** The name of the part (see `VersionedParts`) that the command is for; '' for the node's state machine itself. */
   readonly part: string;
@@ -56,7 +53,6 @@ export interface CommandNeeds {
 /**
  * Describes one call into the application's own state machine code, made while applying an entry. It is recorded so
  * that a replay can be checked.
- * @internal
  */
 export interface OwnCall {
   readonly part: string;
@@ -66,7 +62,7 @@ export interface OwnCall {
   readonly checksum?: number | undefined;
 }
 
-/** @internal What a log line may say of a command or query. */
+/** What a log line may say of a command or query. */
 export interface CallName {
   /** The part that it is for: see `VersionedParts`. */
   readonly machine?: string | undefined;
@@ -79,8 +75,6 @@ export interface CallName {
  * A part is a named state machine that runs within the node's state machine and has its own version, such as an
  * application's state machine beside the key-value map. Each version rises through the log to the lowest that the
  * members support, as the application version does. A part that some member lacks has no version yet.
- *
- * @internal
  */
 export interface VersionedParts {
   /** The versions that this member's code supports. */
@@ -89,9 +83,7 @@ export interface VersionedParts {
   current(): PartVersions;
   /** Raises the parts to these versions. Deterministic, like `apply`. A part may already be at its given version. */
   raise(versions: PartVersions, entry: EntryContext): void | Promise<void>;
-  /**
-   * The lowest application version at which parts get versions. Default: the application version of this code.
-   */
+  /** The lowest application version at which parts get versions. Default: the application version of this code. */
   readonly since?: number;
   readonly commandTypes?: CommandTypes;
   /**
@@ -122,7 +114,7 @@ export interface VersionedParts {
   useReadAhead?(readAhead: (stream: AsyncIterable<Uint8Array>) => Promise<readonly Uint8Array[]>): void;
 }
 
-/** The checks that the caller of a state machine runs on one instance. A mistake stops the node, and is thrown. @internal */
+/** The checks that the caller of a state machine runs on one instance. A mistake stops the node, and is thrown. */
 export interface InstanceChecks {
   /** Call it before the state is read. It throws if the instance has the state of another node. */
   reading(): void;
@@ -135,7 +127,7 @@ export interface InstanceChecks {
   ): Promise<void>;
 }
 
-/** The ways to try the migrations of one state machine. The first that it has is used. @internal */
+/** The ways to try the migrations of one state machine. The first that it has is used. */
 export interface Trials {
   /** As in `StateMachine`, except that `previousVersion` is 0 for a part that has not started. */
   readonly tryVersionChange?:
@@ -145,8 +137,7 @@ export interface Trials {
 }
 
 /**
- * What core offers `@raft/kv` and `@raft/state-machine` beyond the contract of a state machine.
- * @internal
+ * The optional `raftHooks` of a state machine, as `@raft/kv` and `@raft/state-machine` have them. An application needs none.
  */
 export interface MachineHooks<C = unknown> {
   /**

@@ -1,7 +1,6 @@
 /**
  * A deep copy for a user's code, which may change what it gets. Freezing would break programs that sort a list.
  * Only arrays and plain objects are copied: errors, secrets and other instances keep their identity.
- * @internal
  */
 export function plainCopy<T>(value: T): T {
   // The cast is safe: the copy has the shape of the original.

@@ -1,8 +1,6 @@
 /**
  * The caller on whose behalf a server makes a request. A null `user` is an anonymous caller. `login` and `token` name
  * the credential, so that a request fails if the credential was revoked meanwhile.
- *
- * @internal
  */
 export interface StatePrincipal {
   readonly user: string | null;
@@ -12,7 +10,6 @@ export interface StatePrincipal {
 
 /**
  * The users of `@raft/kv`, for the servers of other `@raft` packages. It shows this member's state at the time of each call.
- * @internal
  */
 export interface StateAccess {
   /** Whether the cluster's application version has users. */

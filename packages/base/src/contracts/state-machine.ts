@@ -199,8 +199,6 @@ export interface Codec<T> {
   /**
    * Like `decode`, for a command that a caller has encoded and that is not in the log yet. It may reject more.
    * It applies only while `decode` is still the function `inPlaceOf`, because a user's codec may wrap this one.
-   *
-   * @internal
    */
   readonly requests?: { readonly inPlaceOf: unknown; decode(bytes: Uint8Array): T };
 }

@@ -57,3 +57,10 @@ export interface TlsOptions {
   /** Accepts any certificate: encryption without authentication. Logs a warning; for tests. Default false. */
   readonly skipVerify?: boolean;
 }
+
+/** A server of a node that has TLS, apart from the transport. */
+export interface TlsListener {
+  /** For messages, such as `the admin API`. */
+  readonly name: string;
+  readonly credentials: TlsCredentials | TlsSource;
+}

@@ -159,7 +159,7 @@ export interface Transport {
   readonly copiesMessages?: boolean;
   /** Metrics. Absent if the transport collects none. */
   stats?(): TransportStats;
-  /** @internal The sum of the peers' `queuedBytes`, for a node that reads it several times a second. */
+  /** The sum of the peers' `queuedBytes`, for a node that reads it several times a second. */
   readonly queuedBytes?: number;
   /**
    * The certificate that this node presents to peers, as PEM text; null without TLS. A health check reports its expiry.

@@ -3,7 +3,6 @@ const partsOfErrors = new WeakMap<object, string>();
 /**
  * Notes that a state machine beside the map has thrown `error`, so that the node's error can name it. Returns `error`, which
  * stays as it is.
- * @internal
  */
 export function thrownByPart(part: string, error: unknown): unknown {
   if (error instanceof Object) partsOfErrors.set(error, part);

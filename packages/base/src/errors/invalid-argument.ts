@@ -14,7 +14,6 @@ interface Particulars {
 /**
  * The error for an invalid argument. It is marked as not fatal, since its code is fatal by default but a bad call does
  * not stop the node.
- * @internal
  */
 export function invalidArgument(message: string, { code = 'RAFT_VALIDATION', ...rest }: Particulars = {}): RaftError {
   return new RaftError(code, message, { ...rest, fatal: false });

@@ -22,7 +22,7 @@ const marks = new RegExp(`"${mark}(\\d+)"`, 'g');
 /**
  * Adds a property whose value is parsed when it is first read. `text` must be valid JSON.
  *
- * @internal For `@raft/kv`.
+ * For `@raft/kv`.
  */
 export function defineJsonText(holder: object, name: string, text: string): void {
   let parsed: { readonly value: unknown } | undefined;

@@ -2,10 +2,7 @@ import type { Clock } from '../contracts/clock.js';
 import type { RaftError } from '../contracts/errors.js';
 import { Runs } from './runs.js';
 
-/**
- * Something that this process holds in the cluster, such as a lease or a job.
- * @internal
- */
+/** Something that this process holds in the cluster, such as a lease or a job. */
 export interface Holding {
   /** Asks the code that uses the lease or job to finish. The lease or job stays valid meanwhile. */
   interrupt(reason: RaftError): void;
@@ -17,7 +14,6 @@ export interface Holding {
   abandon(reason: RaftError): void;
 }
 
-/** @internal */
 export interface WindDownOptions {
   readonly timeoutMs: number;
   /**
@@ -42,8 +38,6 @@ function isOverloaded(outcome: PromiseSettledResult<unknown>): boolean {
 /**
  * Tracks the leases, jobs and tasks that a process has through one node or connection, so that a graceful stop can wait
  * for them.
- *
- * @internal
  */
 export class Holdings {
   readonly runs: Runs = new Runs();

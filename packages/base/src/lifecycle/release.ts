@@ -1,7 +1,4 @@
-/**
- * Runs the steps of a stop in order, also after one has failed, and then throws the first error.
- * @internal
- */
+/** Runs the steps of a stop in order, also after one has failed, and then throws the first error. */
 export async function releaseAll(steps: readonly (() => unknown)[]): Promise<void> {
   const errors: unknown[] = [];
   for (const step of steps) {

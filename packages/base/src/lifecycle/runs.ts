@@ -1,4 +1,3 @@
-/** @internal */
 export interface Run extends Disposable {
   /** Whether a stop has told the holder of a lease to finish, which this run may have taken. */
   wasInterrupted(): boolean;
@@ -7,8 +6,6 @@ export interface Run extends Disposable {
 /**
  * The jobs and cron runs in progress. A handler may give up at the signal of a lock just as at its own, so a stop
  * interrupts leases only once the runs have ended or are aborted.
- *
- * @internal
  */
 export class Runs {
   #started = 0;

@@ -7,7 +7,6 @@ type AnyMachine = StateMachine<never, unknown, never, unknown>;
 /** The key of the node's top-level state machine, in tables that are keyed by the names of `VersionedParts`. */
 export const wholeMachine = '';
 
-/** @internal */
 export function machineCodeOf(machine: AnyMachine): MachineCode {
   const parts = machine.raftHooks?.parts;
   const types = commandTypesOf(machine);
@@ -20,7 +19,7 @@ export function machineCodeOf(machine: AnyMachine): MachineCode {
 }
 
 /**
- * @internal The state machine's `commandTypes`. A value that is not a list of strings is treated as unrelated, and
+ * The state machine's `commandTypes`. A value that is not a list of strings is treated as unrelated, and
  * ignored.
  */
 export function commandTypesOf({ commandTypes }: Pick<StateMachine, 'commandTypes'>): readonly string[] | undefined {
@@ -28,7 +27,6 @@ export function commandTypesOf({ commandTypes }: Pick<StateMachine, 'commandType
   return isList ? commandTypes.toSorted() : undefined;
 }
 
-/** @internal */
 export function commandTypeOf(command: unknown): string | undefined {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
   return typeof type === 'string' ? type : undefined;

@@ -22,7 +22,6 @@ export function nameAndCodeOf(thrown: unknown): { readonly name?: string; readon
 /**
  * What a server or client reports for a failed `read` or `watch` of a node. The node's own errors are `RaftError`s, so
  * anything else but the reason of the caller's `signal` was thrown by the state machine.
- * @internal
  */
 export function queryFailure(thrown: unknown, signal?: AbortSignal): unknown {
   if (thrown instanceof RaftError || (signal?.aborted === true && thrown === signal.reason)) return thrown;
@@ -34,7 +33,6 @@ export function queryFailure(thrown: unknown, signal?: AbortSignal): unknown {
 /**
  * The error as it may be sent as JSON. The properties of its `reason` that would arrive as something else are left out, and
  * `details.omitted` names the first. The others stay, because callers decide by them.
- * @internal
  */
 export function withJsonReason(error: RaftError): RaftError {
   const { reason } = error.details;
@@ -48,7 +46,6 @@ export function withJsonReason(error: RaftError): RaftError {
 /**
  * Whether the error is about an application's command or query. Its message then has the application's own words or
  * names, and must not be reworded for operators.
- * @internal
  */
 export function quotesApplication({ code }: RaftError): boolean {
   return code === 'RAFT_COMMAND_REJECTED' || code === 'RAFT_INVALID_COMMAND';

@@ -19,7 +19,6 @@ function lacksText(value: unknown): boolean {
 
 /**
  * The digest as members compare it; undefined if the state machine has none. Throws if it would be the same for every state.
- * @internal
  */
 export function digestOf(machine: Pick<StateMachine, 'digest'>): string | undefined {
   const digest: unknown = isMethod(machine.digest) ? machine.digest() : undefined;
@@ -32,7 +31,6 @@ export function digestOf(machine: Pick<StateMachine, 'digest'>): string | undefi
 /**
  * Throws if `digest` returns a wrong kind of value. An error of the method itself is ignored, because it may need a state
  * that the first command makes.
- * @internal
  */
 export function checkDigest(machine: Pick<StateMachine, 'digest'>): void {
   try {
@@ -42,10 +40,7 @@ export function checkDigest(machine: Pick<StateMachine, 'digest'>): void {
   }
 }
 
-/**
- * The state machine's `nextWakeTime`. Throws if that is no time.
- * @internal
- */
+/** The state machine's `nextWakeTime`. Throws if that is no time. */
 export function wakeTimeOf(machine: Pick<StateMachine, 'nextWakeTime'>): number | undefined {
   const given = isMethod(machine.nextWakeTime) ? (machine.nextWakeTime() ?? undefined) : undefined;
   if (given === undefined) return undefined;
@@ -60,7 +55,6 @@ export function wakeTimeOf(machine: Pick<StateMachine, 'nextWakeTime'>): number 
 /**
  * The application version that a command needs. Throws if `versionOf` returns no number, which every version would satisfy.
  * Call it only before the log: a logged command is applied as it always was.
- * @internal
  */
 export function neededVersionOf<C>(machine: Pick<StateMachine<C>, 'versionOf'>, command: C): number {
   const given = isMethod(machine.versionOf) ? (machine.versionOf(command) ?? 1) : 1;
@@ -69,20 +63,14 @@ export function neededVersionOf<C>(machine: Pick<StateMachine<C>, 'versionOf'>, 
   return version;
 }
 
-/**
- * Runs the state machine's `validate`, and throws unless that accepts the command.
- * @internal
- */
+/** Runs the state machine's `validate`, and throws unless that accepts the command. */
 export function validateWith<C>(machine: Pick<StateMachine<C>, 'validate'>, command: C): void {
   const result = isMethod(machine.validate) ? machine.validate(command) : undefined;
   if (result === false) throw new Error('validate() returned false');
   if (isPromiseLike(result)) throw new WrongValue(result, 'validate() must be synchronous');
 }
 
-/**
- * Whether commands may be applied while the stream of the state machine's snapshot is read.
- * @internal
- */
+/** Whether commands may be applied while the stream of the state machine's snapshot is read. */
 export function hasConcurrentSnapshot(machine: Pick<StateMachine, 'concurrentSnapshot' | 'lastApplied'>): boolean {
   return machine.concurrentSnapshot === true || isMethod(machine.lastApplied);
 }

@@ -3,7 +3,6 @@ import type { Gate } from '../contracts/gate.js';
 import { RecentErrors } from '../errors/recent-errors.js';
 import { heapBytes } from './heap-limit.js';
 
-/** @internal */
 export interface ByteLimits {
   /**
    * The most bytes of requests and responses that the server buffers for all connections together. Default: an eighth
@@ -14,11 +13,7 @@ export interface ByteLimits {
   readonly maxConnectionBufferedBytes?: number | undefined;
 }
 
-/**
- * One connection's share of a `ByteBudget`.
- *
- * @internal
- */
+/** One connection's share of a `ByteBudget`. */
 export interface ByteAccount extends Gate {
   /**
    * Whether the connection's requests have used up their share of the budget. It should then stop reading, if it can.
@@ -68,8 +63,6 @@ const starvedMs = 2_000;
  * Bounds the bytes that a server holds for its clients: requests until they are answered, and responses until they have
  * left the socket. It also spreads the work of producing responses over event-loop iterations, and serves the
  * connections round-robin.
- *
- * @internal For the servers of other `@raft` packages.
  */
 export class ByteBudget {
   readonly maxBytes: number;

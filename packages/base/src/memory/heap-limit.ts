@@ -18,19 +18,13 @@ setEnvironmentData(flagsKey, processFlags);
 /**
  * The heap that this thread can fill with long-lived objects: V8's old space, or less if the machine or the container has no room
  * for that. Every default limit on memory is a share of it.
- *
- * @internal
  */
 export function heapBytes(): number {
   const affordable = heapBytesWithin(memoryLimitBytes());
   return Math.floor(Math.max(16 * MiB, Math.min(oldSpaceBytes(assumedMemoryBytes()), affordable)));
 }
 
-/**
- * The largest heap for which this much memory has room.
- *
- * @internal
- */
+/** The largest heap for which this much memory has room. */
 export function heapBytesWithin(memory: number): number {
   // A container that is too small for the sizing rule still gets an eighth of its memory as heap.
   return Math.max((memory - residentBaseBytes) / 2, memory / 8);

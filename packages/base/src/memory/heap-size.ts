@@ -1,8 +1,4 @@
-/**
- * Estimates the heap size of parsed JSON. With many small objects it is twenty to fifty times the size of the text.
- *
- * @internal
- */
+/** Estimates the heap size of parsed JSON. With many small objects it is twenty to fifty times the size of the text. */
 export function heapSizeOf(value: unknown): number {
   return sizeOf(value, 8);
 }

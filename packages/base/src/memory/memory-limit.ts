@@ -32,8 +32,6 @@ export function memoryLimitBytes(read: Read = textOf): number {
 /**
  * The limit of a parent cgroup, such as a systemd slice, if that is below `memoryLimitBytes`. On cgroup v2, a container
  * cannot see its parents.
- *
- * @internal
  */
 export function parentMemoryLimitBytes(read: Read = textOf): number | undefined {
   const own = groupInV1(read);

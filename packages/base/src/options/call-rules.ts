@@ -52,8 +52,6 @@ const read = call.with({
 /**
  * The rules that the calls of other packages extend: for no options, a signal alone, `CallOptions`, `ApplyOptions` and
  * `ReadOptions`.
- *
- * @internal
  */
 export const callRules: Readonly<Record<'none' | 'signal' | 'call' | 'apply' | 'read', OptionRules>> = {
   none,

@@ -50,8 +50,6 @@ const secretNames = /secret|password|passphrase|^token$|^dsn$/i;
 /**
  * Checks the options of one call. An unknown option throws, and so does one of the wrong type or range. A property that
  * is `undefined` or `null` is not checked.
- *
- * @internal
  */
 export class OptionRules {
   readonly #spec: OptionSpec & { readonly call: string; readonly code: RaftErrorCode };

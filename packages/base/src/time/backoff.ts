@@ -2,7 +2,6 @@ import type { Clock } from '../contracts/clock.js';
 
 /**
  * The delays between retries. They double from `firstMs` up to `maxMs`, and start again once nothing has failed for `maxMs`.
- * @internal
  */
 export class Backoff {
   readonly #clock: Pick<Clock, 'now'>;

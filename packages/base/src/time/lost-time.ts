@@ -5,7 +5,6 @@ const leastShare = 1 / 4;
 /**
  * Judges repeated stalls by the share of recent time that they took. The longest stall is left out of that share, so
  * that a single one is never a finding.
- * @internal
  */
 export class LostTime {
   #stalls: { readonly ms: number; readonly endedAt: number }[] = [];

@@ -4,8 +4,6 @@ const sliceMs = 5;
 /**
  * Runs tasks in order: at once while they are quick, and otherwise spread over event-loop iterations. A server that handled a burst
  * of large requests in one iteration would hold up its node's heartbeats, and cause an election.
- *
- * @internal For the servers of other `@raft` packages.
  */
 export class Pacer {
   private readonly waiting = new Set<() => void>();

@@ -4,7 +4,7 @@ import type { Clock, Timer } from '../contracts/clock.js';
 import { TimeoutError } from '../contracts/errors.js';
 import { toNumber } from '../errors/invalid-argument.js';
 
-/** @internal Settles like `work`, unless the caller's timeout or signal comes first. `work` is not cancelled. */
+/** Settles like `work`, unless the caller's timeout or signal comes first. `work` is not cancelled. */
 export function within<T>(work: Promise<T>, clock: Clock, options?: CallOptions): Promise<T> {
   return new Promise((resolve, reject) => {
     let timer: Timer | undefined;

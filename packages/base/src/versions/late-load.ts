@@ -17,7 +17,6 @@ function importsInTurn(): boolean {
  * Wraps the loading of a module that is first needed after the start. Node remembers a failed `import()`, and a
  * `package.json` that it could not open, until the process ends. So while file descriptors are short, the returned
  * function throws `RAFT_OVERLOADED` without calling `load`. Give `descriptors` for a package that opens more files.
- * @internal
  */
 export function lateLoad<T>(how: 'require' | 'import', load: () => T, descriptors = importDescriptors): () => T {
   const needed = how === 'require' || importsInTurn() ? leastDescriptors : descriptors;

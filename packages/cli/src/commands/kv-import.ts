@@ -1,7 +1,8 @@
 import { invalidArgument } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
+import { maxKeyBytes } from '@raft/kv';
 import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
-import { maxKeyBytes, writeInParts } from '@raft/kv/internal';
+import { writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';
 import type { IKeyValue } from 'etcd3';
 import { EtcdSource, type SourceFlags } from '../etcd-source.js';

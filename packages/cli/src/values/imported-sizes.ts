@@ -1,7 +1,7 @@
 /** What an import says about keys and values that are too large. */
 
 import { invalidArgument } from '@raft/base/helpers';
-import { maxKeyBytes } from '@raft/kv/internal';
+import { maxKeyBytes } from '@raft/kv';
 import { keys, type MapUse } from '../map.js';
 import type { Terminal } from '../output/terminal.js';
 import type { Pair } from './pair.js';

@@ -23,4 +23,4 @@ export function forOperators(message: string): string {
 }
 
 // Tells the admin API not to pass it an application's rejections and health checks.
-Object.defineProperty(forOperators, Symbol.for('raft.libraryTextOnly'), { value: true });
+forOperators.libraryTextOnly = true;

@@ -55,7 +55,7 @@ export interface RegistryOptions {
   readonly where?: string;
   /** See `DiscoveryDescription.removal`. */
   readonly removal?: string;
-  /** @internal See `Discovery.namingAdvice`. */
+  /** See `Discovery.namingAdvice`. */
   readonly namingAdvice?: string | undefined;
   /** How long a call may take. Default 10,000. */
   readonly timeoutMs?: number;

@@ -1,10 +1,17 @@
-import type { CallOptions, MembershipResult, NewMember, TransferResult } from '@raft/base';
+import type {
+  AddNodeOptions,
+  CallOptions,
+  MembershipOptions,
+  MembershipResult,
+  NewMember,
+  ReachOptions,
+  TransferResult,
+} from '@raft/base';
 import { RaftError } from '@raft/base';
 import { checkSignal, invalidArgument, plainCopy, shownNumber } from '@raft/base/helpers';
 import { deposes } from './leadership/rpc-methods.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult, MembershipMethod } from './loop/peer-methods.js';
 import { timeoutOf } from './loop/pending-calls.js';
-import type { AddNodeOptions, MembershipOptions, ReachOptions } from './membership/membership.js';
 import { ReportingNode } from './node-status.js';
 
 /** The part of `RaftNode` that changes the membership and transfers leadership. */

@@ -13,31 +13,28 @@ import type {
   OptionChanges,
   RaftEvent,
   RaftTuning,
+  ReadLogOptions,
   Role,
   SnapshotInfo,
   Stats,
+  TlsListener,
   TransportStats,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
 import type { EventListener, RaftEventType, StateAccess } from '@raft/base/helpers';
 import { having, invalidArgument, plainCopy, shown, within } from '@raft/base/helpers';
 import { externalStateOf } from '../disk/checkpoint.js';
-import type { TlsListener } from './health/checks/certificates.js';
 import { healthStatus } from './health/status.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
-import { type ReadLogOptions, readLog } from './monitoring/read-log.js';
+import { readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
 import { Reports } from './runtime/reports.js';
 
-/**
- * The key of the timeouts of calls that give none. `@raft/etcd-api` reads it with any version of the core. It is a symbol,
- * because a user's subclass may have a member of any name.
- */
-const timeoutsKey = Symbol.for('@raft/core/default-timeouts');
-
 /** The part of `RaftNode` that reports status, events and health, and changes options. */
 export abstract class ReportingNode {
+  /** Set by `adminServer` to the port that it listens on, so that the middleware does not take it for the application's. */
+  adminServerPort: number | undefined;
   private readonly reports: Reports;
 
   constructor(
@@ -46,8 +43,6 @@ export abstract class ReportingNode {
   ) {
     this.reports = new Reports(this, parts);
     parts.lifecycle.onLoaded = (runtime) => this.reports.serve(runtime);
-    const timeoutsMs = () => ({ write: parts.options.applyTimeoutMs, read: parts.options.readTimeoutMs });
-    Object.defineProperty(this, timeoutsKey, { get: timeoutsMs });
   }
 
   get nodeId(): string {
@@ -61,6 +56,11 @@ export abstract class ReportingNode {
   /** The size limit of this node's commands. */
   get maxCommandBytes(): number {
     return this.parts.options.maxCommandBytes;
+  }
+
+  /** The timeouts of calls that give none. */
+  get defaultTimeoutsMs(): { readonly write: number; readonly read: number } {
+    return { write: this.parts.options.applyTimeoutMs, read: this.parts.options.readTimeoutMs };
   }
 
   /** @internal Fails a node that was not started, because a step before its `start` has failed. */
@@ -167,18 +167,13 @@ export abstract class ReportingNode {
     };
   }
 
-  /**
-   * The state machine's own metrics, which `@raft/observability` reads. Null unless
-   * the state machine is the key-value map.
-   *
-   * @internal
-   */
+  /** The state machine's own metrics, for `@raft/observability`. Null unless it is the key-value map. */
   jobFigures(): unknown {
     const { hooks, clock } = this.parts.options;
     return hooks.metrics?.(clock.wallNow()) ?? null;
   }
 
-  /** @internal Undefined unless the state machine is the key-value map. */
+  /** The users of the state machine, for servers. Undefined unless the state machine is the key-value map. */
   get access(): StateAccess | undefined {
     return this.parts.options.hooks.access;
   }
@@ -208,12 +203,7 @@ export abstract class ReportingNode {
     this.parts.monitor.checkSoon(name);
   }
 
-  /**
-   * Adds a server's certificate to the check `certificates`. Returns a function that removes it. `@raft/etcd-api` calls
-   * it by this name, with any version of the core.
-   *
-   * @internal
-   */
+  /** Adds a server's certificate to the check `certificates`. Returns a function that removes it. */
   watchCertificate(listener: TlsListener): () => void {
     const { monitor } = this.parts;
     monitor.tlsListeners.add(listener);

@@ -163,7 +163,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     });
   }
 
-  /** @internal */
+  /** The leases and jobs that this process holds through the node, for which a graceful stop waits. */
   get holdings(): Holdings {
     return this.lifecycle.holdings;
   }
@@ -265,7 +265,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     });
   }
 
-  /** @internal Applies a batch of commands that a server has received in one frame from a client. */
+  /** Applies a batch of commands that a server has received in one frame from a client. */
   applyFrame(batch: CommandBatch): void {
     if (this.interceptsApply) applyOneByOne(this, batch);
     else this.sessionCalls.applyBatch(batch);

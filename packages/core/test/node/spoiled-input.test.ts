@@ -58,7 +58,15 @@ it('every method with an argument is among the valid calls', () => {
   const testedBelow = ['constructor', 'stop'];
   const notForUsers = [
     ...['applyFrame', 'readFrom', 'deadlineOf', 'indexCall', 'change', 'callLeader', 'checkHealthSoon'],
-    ...['watchCertificate', 'changeOptions', 'tellOfConfig', 'listen', 'listenerCount'],
+    ...[
+      'watchCertificate',
+      'changeOptions',
+      'tellOfConfig',
+      'listen',
+      'listenerCount',
+      'countFailedCalls',
+      'failStart',
+    ],
   ];
   const tested = Object.keys(validCalls).map((name) => name.split(' ')[0]);
   expect(new Set(methods)).toEqual(new Set([...tested, ...testedBelow, ...notForUsers]));

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { AccessChange, AccessView, Permission } from '@raft/kv/access';
 import { etcdKeysOf, permissionRange } from '@raft/kv/etcd';
-import { isTooShortFrom, minSecretLength } from '@raft/security/internal';
+import { isTooShortFrom, minSecretLength } from '@raft/security';
 import type { Caller } from '../auth/caller.js';
 import { Passwords } from '../auth/passwords.js';
 import { tokenOf } from '../auth/tokens.js';

@@ -1,6 +1,5 @@
 /**
  * The map's users and roles, for the servers and the CLI. Not for applications.
- * @internal
  * @module
  */
 

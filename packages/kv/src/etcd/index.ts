@@ -1,6 +1,5 @@
 /**
  * What `@raft/etcd-api` needs of the map. Not for applications.
- * @internal
  * @module
  */
 

@@ -8,7 +8,6 @@ import { isOfLeader } from '../forward.js';
  * Writes a web `Response` to Node's response.
  *
  * @param bytes the body, if `result` has none
- * @internal
  */
 export async function send(result: Response, response: ServerResponse, bytes?: Uint8Array): Promise<void> {
   const { status, headers, body } = result;

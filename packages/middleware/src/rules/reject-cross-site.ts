@@ -13,10 +13,7 @@ function isCrossSite({ headers, url }: Head): boolean {
   return origin !== '' && origin !== new URL(url).origin;
 }
 
-/**
- * Whether a browser sends this write for a page whose origin is not allowed.
- * @internal
- */
+/** Whether a browser sends this write for a page whose origin is not allowed. */
 export function isForbiddenWrite(request: Head, allowedOrigins: readonly string[]): boolean {
   if (isSafeMethod(request.method) || !isCrossSite(request)) return false;
   return !allowedOrigins.includes(request.headers.get('origin') ?? '') && !allowedOrigins.includes('*');

@@ -14,8 +14,10 @@ const leftOut = {
   'stats() has its index and term': 'latestSnapshot',
   'the raft command does this for operators': 'compact memberReport',
   'the version of a state machine guards its commands': 'requireFeatureLevel',
-  'not public': `constructor holdings applyFrame interceptsApply readFrom compactStorage deadlineOf change callLeader
-    indexCall machineCode confirmState hurry jobFigures access checkHealthSoon watchCertificate changeOptions tellOfConfig
+  'only servers and libraries call it': `holdings applyFrame jobFigures access watchCertificate countFailedCalls
+    maxCommandBytes defaultTimeoutsMs`,
+  'not public': `constructor failStart interceptsApply readFrom compactStorage deadlineOf change callLeader
+    indexCall machineCode confirmState hurry checkHealthSoon changeOptions tellOfConfig
     listen listenerCount stayMember`,
 };
 

@@ -1,11 +1,20 @@
-import type { PeerCertificate } from 'node:tls';
+import type {
+  AccessControl,
+  AccessRequest,
+  AnyPrincipal,
+  AuditRecord,
+  MonitorAccessRequest,
+  Principal,
+  UserAccessRequest,
+  UserPrincipal,
+} from '@raft/base';
 import { type Clock, type LoggerLike, RaftError, silentLogger, systemClock } from '@raft/core';
-import { Audit, type AuditRecord, type Entry } from './audit.js';
+import { Audit, type Entry } from './audit.js';
 import { credentialRoleOf, userOfCertificate } from './certificate-role.js';
 import { FailureLimiter } from './failure-limiter.js';
 import { includesRole, type Role } from './roles.js';
 import { isTooShortFrom, minSecretLength } from './strength.js';
-import type { Principal, TokenAuthenticator, UserPrincipal } from './token-authenticator.js';
+import type { TokenAuthenticator } from './token-authenticator.js';
 
 export interface AccessControlOptions {
   /** Authenticates callers by token. Default: no token is accepted. */
@@ -24,65 +33,6 @@ export interface AccessControlOptions {
   readonly logger?: LoggerLike;
   /** Default: the system's. */
   readonly clock?: Pick<Clock, 'now' | 'wallNow'>;
-}
-
-/** A request to authorize. */
-export interface AccessRequest {
-  /** The action as the audit log names it: `POST /nodes/remove`. */
-  readonly action: string;
-  /** The required role. */
-  readonly role: Role;
-  /**
-   * The caller's IP address. Behind a proxy, use the address that the proxy reports, never a header that clients can
-   * set.
-   */
-  readonly address: string;
-  /** The caller's token. Unless `address` is loopback, one of fewer than 16 characters is rejected. */
-  readonly token?: string | undefined;
-  /** The caller's certificate, verified by TLS. Used when there is no token. */
-  readonly certificate?: Pick<PeerCertificate, 'subject' | 'subjectaltname'> | undefined;
-  /** For `perform`: says after the operation what it has changed, for the audit log. */
-  readonly changes?: () => readonly string[];
-}
-
-/** @internal A request of a server that passes users on to the map. */
-export interface UserAccessRequest extends AccessRequest {
-  /** Accepts a user, whatever `role` is. The server must then name it in every request to the state machine. */
-  readonly allowsUsers: boolean;
-  /** The token was accepted earlier on this connection, so it is no guess. */
-  readonly wasAccepted?: boolean;
-  /** The users of the map. Default: any name is accepted, and only configured tokens are. */
-  readonly users?: { has(name: string): boolean; nameOfToken(token: string): string | undefined };
-}
-
-interface MonitorAccessRequest extends UserAccessRequest {
-  /** Accepts the role `monitor`, whatever `role` is. */
-  readonly allowsMonitor: boolean;
-}
-
-type AnyPrincipal = Principal | UserPrincipal | { readonly name: string; readonly role: 'monitor' };
-
-/** Authorizes requests and audits them. */
-export interface AccessControl {
-  /** @internal */
-  authorize(request: MonitorAccessRequest): AnyPrincipal;
-  /** @internal */
-  authorize(request: UserAccessRequest): Principal | UserPrincipal;
-  /**
-   * Returns the caller. Rejections are audited.
-   *
-   * @throws {RaftError} `RAFT_UNAUTHENTICATED` for missing or invalid credentials, `RAFT_FORBIDDEN` for an insufficient
-   * role and for a user of the map, `RAFT_RATE_LIMITED` with `details.retryAfterMs` after too many wrong tokens.
-   */
-  authorize(request: AccessRequest): Principal;
-  /** Authorizes, runs `operation`, audits its result and returns it. */
-  perform<T>(request: AccessRequest, operation: (principal: Principal) => T | Promise<T>): Promise<T>;
-  /** @internal The user that a configured token or a certificate stands for. It neither audits nor limits guesses. */
-  userOf?(credentials: Pick<AccessRequest, 'token' | 'certificate'>): string | undefined;
-  /** @internal See `TokenAuthenticator.shortTokens`. */
-  shortTokens?(): readonly string[];
-  /** @internal Writes a record. `error` is undefined for a success. */
-  audit?(entry: Entry, error?: unknown): void;
 }
 
 const rateLimited = (retryAfterMs: number): RaftError => {

@@ -24,7 +24,7 @@ export function userOfCertificate(certificate: Pick<PeerCertificate, 'subject'>)
   return name.startsWith(clientPrefix) ? name.slice(clientPrefix.length) : name;
 }
 
-/** @internal Like `roleOfCertificate`, but also gives `user` and `monitor`. */
+/** Like `roleOfCertificate`, but also gives `user` and `monitor`. */
 export function credentialRoleOf({ subject }: Pick<PeerCertificate, 'subject'>): GrantedRole | undefined {
   // The typings declare one unit, but a certificate can have several.
   const units = [subject?.OU ?? []].flat() as readonly string[];

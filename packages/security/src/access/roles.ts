@@ -1,7 +1,9 @@
+import type { AccessRole as Role } from '@raft/base';
+
+export type { Role };
+
 /** The roles that cover all keys, in ascending order of privilege; each includes those before it. */
 export const roles = Object.freeze(['read', 'write', 'admin'] as const);
-
-export type Role = (typeof roles)[number];
 
 export const isRole = (value: unknown): value is Role => (roles as readonly unknown[]).includes(value);
 

@@ -1,9 +1,9 @@
 import { isLoopbackHost } from '@raft/base/helpers';
 
-/** @internal The fewest characters of a token or password that is accepted from beyond loopback. */
+/** The fewest characters of a token or password that is accepted from beyond loopback. */
 export const minSecretLength = 16;
 
-/** @internal Whether a token or password is too short to be used from `address`. An unknown address counts as remote. */
+/** Whether a token or password is too short to be used from `address`. An unknown address counts as remote. */
 export function isTooShortFrom(address: string, secret: string): boolean {
   return secret.length < minSecretLength && !isLoopbackHost(address);
 }

@@ -1,20 +1,8 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import type { Principal } from '@raft/base';
 import { configError } from '../errors.js';
-import { credentialRoles, type GrantedRole, isCredentialRole, isRole, type Role } from './roles.js';
+import { credentialRoles, type GrantedRole, isCredentialRole, isRole } from './roles.js';
 import { minSecretLength } from './strength.js';
-
-/** An authenticated caller. */
-export interface Principal {
-  /** The name in the audit log. */
-  readonly name: string;
-  readonly role: Role;
-}
-
-/** @internal An authenticated user of the map. The map's state machine decides what it may do. */
-export interface UserPrincipal {
-  readonly name: string;
-  readonly role: 'user';
-}
 
 export interface AccessToken {
   /** The name in the audit log. With the role `user`, also the name of that user. */

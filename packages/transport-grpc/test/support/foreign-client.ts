@@ -11,7 +11,7 @@ import {
 } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import type { Received, TestNode } from '@raft/testing/internal';
-import { protoFile } from '@raft/wire/internal';
+import { protoFile } from '@raft/wire/grpc';
 
 type Plain = Readonly<Record<string, unknown>>;
 

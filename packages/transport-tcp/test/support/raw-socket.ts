@@ -1,15 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { Signal } from '@raft/testing/internal';
-import {
-  decodeHandshake,
-  decodeHandshakeReply,
-  encodeHandshake,
-  encodeHandshakeReply,
-  type Handshake,
-  type HandshakeReply,
-} from '@raft/wire/internal';
-import { type Frame, FrameKind } from '@raft/wire/transport';
+import { decodeHandshakeReply, encodeHandshake, encodeHandshakeReply, type HandshakeReply } from '@raft/wire/internal';
+import { decodeHandshake, type Frame, FrameKind, type Handshake } from '@raft/wire/transport';
 import { FrameReader } from '../../src/frame-reader.js';
 import { encodeFrame } from './encode-frame.js';
 

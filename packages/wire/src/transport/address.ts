@@ -1,6 +1,5 @@
 import { isIP } from 'node:net';
 
-/** @internal */
 export function hostAndPort(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

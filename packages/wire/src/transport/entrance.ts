@@ -222,7 +222,6 @@ export class Entrance {
   }
 }
 
-/** @internal */
 export function remoteOf(socket: Socket): string {
   return hostAndPort(socket.remoteAddress ?? '', socket.remotePort ?? 0);
 }

@@ -1,9 +1,6 @@
 import type { Frame } from './carrier.js';
 
-/**
- * Splits a byte stream into frames.
- * @internal
- */
+/** Splits a byte stream into frames. */
 export interface FrameSource {
   /** The largest payload to accept. */
   maxPayloadBytes: number;
@@ -13,10 +10,7 @@ export interface FrameSource {
   next(): Frame | undefined;
 }
 
-/**
- * Delivers frames one by one. Can be paused.
- * @internal
- */
+/** Delivers frames one by one. Can be paused. */
 export class FramePump {
   private paused = false;
   private stopped = false;

@@ -1,9 +1,6 @@
 import type { Socket } from 'node:net';
 
-/**
- * Tracks open sockets, so that a stop can wait for them.
- * @internal
- */
+/** Tracks open sockets, so that a stop can wait for them. */
 export class OpenSockets {
   private readonly sockets = new Set<Socket>();
 

@@ -1,9 +1,9 @@
-import type { HealthFinding } from '@raft/base';
+import type { HealthFinding, TlsListener } from '@raft/base';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import type { DifferingMembers } from '../divergence/differing-members.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { certificatesCheck, type TlsListener } from './checks/certificates.js';
+import { certificatesCheck } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { type DiskSpaceCheckParts, diskSpaceCheck } from './checks/disk-space.js';
 import { eventLoopCheck } from './checks/event-loop.js';

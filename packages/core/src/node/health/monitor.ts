@@ -1,8 +1,7 @@
 import { setMaxListeners } from 'node:events';
-import type { HealthCheck, HealthProbe, HealthStatus, Timer } from '@raft/base';
+import type { HealthCheck, HealthProbe, HealthStatus, Timer, TlsListener } from '@raft/base';
 import type { Emitter } from '@raft/base/helpers';
 import type { NodeOptions } from '../context/context.js';
-import type { TlsListener } from './checks/certificates.js';
 import { type BuiltInProbe, runProbe } from './run-probe.js';
 import { HealthTracker, worstOf } from './tracker.js';
 

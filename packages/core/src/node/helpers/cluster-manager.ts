@@ -1,6 +1,5 @@
-import type { MembershipResult, NodeInfo } from '@raft/base';
+import type { AddNodeOptions, MembershipOptions, MembershipResult, NodeInfo } from '@raft/base';
 import { RaftError } from '@raft/base';
-import type { AddNodeOptions, MembershipOptions } from '../membership/membership.js';
 import type { RaftNode } from '../raft-node.js';
 
 /** The part of a node that the manager uses. */

@@ -1,4 +1,4 @@
-import type { CallOptions, MembershipResult, NewMember } from '@raft/base';
+import type { CallOptions, MembershipOptions, MembershipResult, NewMember, ReachOptions } from '@raft/base';
 import { RaftError, TimeoutError } from '@raft/base';
 import {
   type MembershipRejection,
@@ -26,25 +26,6 @@ import { planJoin } from './join-plan.js';
 import type { NewMembers } from './new-members.js';
 import { leadershipLost, rejection } from './rejections.js';
 import { checkVotersWrite } from './write-check.js';
-
-export interface MembershipOptions extends CallOptions {
-  /** Compare-and-set: reject with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
-  readonly expectedIndex?: number;
-  /** Runs the leader's checks without changing anything. Default false. */
-  readonly dryRun?: boolean;
-}
-
-/** For changes that wait until a node has caught up. */
-export interface ReachOptions extends MembershipOptions {
-  /**
-   * Rejects with `RAFT_CATCH_UP_TIMEOUT` if the node is unreachable for this long. It stays a learner, and an added
-   * node is still promoted once it catches up. Default: 5 000, or `timeoutMs` if that is given.
-   */
-  readonly reachTimeoutMs?: number;
-}
-
-/** The options of `addNode`. */
-export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
 
 export interface MembershipParts extends ContextWith<'driver' | 'conditions' | 'capabilities'> {
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;

@@ -1,15 +1,8 @@
-import type { LogEntry } from '@raft/base';
+import type { LogEntry, ReadLogOptions } from '@raft/base';
 import { RaftError } from '@raft/base';
 import { invalidArgument, shownNumber } from '@raft/base/helpers';
 import { corruptRecord } from '../../disk/record.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-
-export interface ReadLogOptions {
-  /** The first index. Default: the start of the last `limit` entries. */
-  readonly from?: number;
-  /** Maximum number of entries, 1 to 10,000. Default 100. */
-  readonly limit?: number;
-}
 
 const maxLimit = 10_000;
 const maxBytes = 4 * 1024 * 1024;

@@ -60,7 +60,7 @@ export class ClientSession<C, R> {
     }
   }
 
-  /** @internal For a caller that may have to send the command later. Throws if it is invalid. */
+  /** Copies a command for a caller that may have to send it later. Throws if it is invalid. */
   encode(command: C): EncodedCommand {
     return this.calls.encode(command);
   }

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, systemClock } from '../../../src/index.js';
 
-vi.mock('../../../src/util/system-clock.js', async (original) => ({
+vi.mock('../../../../base/src/time/system-clock.js', async (original) => ({
   ...(await original()),
   setRealTimer: (clock, callback, delayMs) => clock.rest(callback, delayMs),
 }));

@@ -1,15 +1,8 @@
 import { X509Certificate } from 'node:crypto';
-import type { HealthFinding, HealthProbe, TlsCredentials, TlsSource } from '@raft/base';
+import type { HealthFinding, HealthProbe, TlsListener } from '@raft/base';
 import { having } from '@raft/base/helpers';
 import type { NodeContext } from '../../context/context.js';
 import { worstOf } from '../tracker.js';
-
-/** A server of this node that has TLS, apart from the transport. */
-export interface TlsListener {
-  /** For messages, such as `the admin API`. */
-  readonly name: string;
-  readonly credentials: TlsCredentials | TlsSource;
-}
 
 interface Finding extends HealthFinding {
   /**

@@ -1,0 +1,27 @@
+import type { CallOptions, NewMember } from './types.js';
+
+export interface MembershipOptions extends CallOptions {
+  /** Compare-and-set: reject with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
+  readonly expectedIndex?: number;
+  /** Runs the leader's checks without changing anything. Default false. */
+  readonly dryRun?: boolean;
+}
+
+/** For changes that wait until a node has caught up. */
+export interface ReachOptions extends MembershipOptions {
+  /**
+   * Rejects with `RAFT_CATCH_UP_TIMEOUT` if the node is unreachable for this long. It stays a learner, and an added
+   * node is still promoted once it catches up. Default: 5 000, or `timeoutMs` if that is given.
+   */
+  readonly reachTimeoutMs?: number;
+}
+
+/** The options of `addNode`. */
+export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
+
+export interface ReadLogOptions {
+  /** The first index. Default: the start of the last `limit` entries. */
+  readonly from?: number;
+  /** Maximum number of entries, 1 to 10,000. Default 100. */
+  readonly limit?: number;
+}
