@@ -13,7 +13,7 @@ export { isPromiseLike } from './callbacks/promise-like.js';
 export { birthOf } from './cluster/birth.js';
 export { crowdedVoters, votesInZoneOf, type Zones, zoneRiskOf, zoneRiskOfChange } from './cluster/zone-risk.js';
 export { AttachedValue, attachmentAt, decodeAsAttached } from './commands/attachments.js';
-export { encodeExactly, isBytes, jsonTextOf, resultCodecOf, sharesMemory } from './commands/codecs.js';
+export { encodeExactly, isBytes, isOfJsonCodec, jsonTextOf, resultCodecOf, sharesMemory } from './commands/codecs.js';
 export { applyOneByOne, type CommandBatch } from './commands/command-batch.js';
 export { fromLogForm, isLogForm, isPlain, type ReceivedCommand, toLogForm } from './commands/log-form.js';
 export { type Burst, QueueGrowth } from './commands/queue-growth.js';

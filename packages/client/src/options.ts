@@ -1,7 +1,7 @@
 import { isIPv6 } from 'node:net';
 import { isPromise } from 'node:util/types';
-import { type Codec, jsonCodec, type RaftError } from '@raft/base';
-import { invalidArgument, isPlainOnNetwork } from '@raft/base/helpers';
+import type { Codec, RaftError } from '@raft/base';
+import { invalidArgument, isOfJsonCodec, isPlainOnNetwork } from '@raft/base/helpers';
 
 /** PEM text, not paths. */
 export interface ClientTls {
@@ -114,7 +114,7 @@ export function settingsOf(options: ConnectOptions): Settings {
     followRestores,
     allowsPlainText: token === undefined || endpoints.some(isPlainOnNetwork),
     isLocal: false,
-    codec: codec?.encode === jsonCodec().encode ? undefined : (codec?.remote ?? codec),
+    codec: isOfJsonCodec(codec?.encode) ? undefined : (codec?.remote ?? codec),
   };
 }
 

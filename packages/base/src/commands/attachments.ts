@@ -1,4 +1,5 @@
 import type { Attachment } from '../contracts/state-machine.js';
+import { shared } from '../versions/shared.js';
 
 /*
  * A JSON command with attachments:
@@ -25,16 +26,19 @@ const shortSeparator = Buffer.from(',"value":');
 /** A command in the short form below this size is parsed at once, which is cheaper than parsing it lazily. */
 const leastUnparsedBytes = 1_024;
 
-/** An attachment as it is in the log: text, or one character per byte for the form `base64`. */
-export class AttachedValue {
+class Attached {
   constructor(
     readonly form: Attachment['form'],
     readonly data: string,
   ) {}
 }
 
+/** An attachment as it is in the log: text, or one character per byte for the form `base64`. */
+export const AttachedValue: typeof Attached = shared('AttachedValue', Attached);
+export type AttachedValue = Attached;
+
 /** The attachments, keyed by the object that holds the property. No command has two attachments in one object. */
-const attached = new WeakMap<object, { readonly name: string | number; readonly value: AttachedValue }>();
+const attached = shared('attached', new WeakMap<object, Readonly<{ name: string | number; value: Attached }>>());
 
 export const hasAttachments = (bytes: Uint8Array): boolean => bytes[0] === 0 || bytes[0] === shortMark;
 

@@ -4,6 +4,7 @@ import type { ResultCodec } from '../contracts/result-codec.js';
 import type { Codec } from '../contracts/state-machine.js';
 import { exact, findJsonLoss, type JsonLoss, type LossSearch, lenient } from '../json/changed-by-json.js';
 import { type Holder, stringify, withoutParsing } from '../json/json-text.js';
+import { shared } from '../versions/shared.js';
 import { decodeWithAttachments, hasAttachments } from './attachments.js';
 import { resultLossOf } from './result-loss.js';
 
@@ -91,8 +92,14 @@ export const rawCodec: Codec<Uint8Array> = Object.freeze({
  * JSON codec.
  */
 export function sharesMemory<T>(codec: Codec<T>): boolean {
-  return codec.encode !== encodeJson || codec.decode !== decodeJson;
+  if (codec.encode === encodeJson && codec.decode === decodeJson) return false;
+  return !isOfJsonCodec(codec.encode) || !isOfJsonCodec(codec.decode);
 }
+
+const jsonFunctions = shared('jsonFunctions', new WeakSet<object>()).add(encodeJson).add(decodeJson);
+
+/** Whether this is the `encode` or `decode` of `jsonCodec`, from any copy of this package. */
+export const isOfJsonCodec = (method: unknown): boolean => jsonFunctions.has(method as object);
 
 export function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || isUint8Array(value);
@@ -112,7 +119,7 @@ export function resultCodecOf<R>(
   isApplications = true,
 ): ResultCodec<R> {
   if (given !== undefined) {
-    if (given?.encode !== encodeJson) return given;
+    if (!isOfJsonCodec(given?.encode)) return given;
     return { ...given, encode: encodeUnchecked, lossOf: sharesMemory(given) ? undefined : resultLossOf };
   }
   return {

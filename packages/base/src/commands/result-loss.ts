@@ -1,8 +1,9 @@
 import type { ResultLoss } from '../contracts/result-codec.js';
 import { exact, findJsonLoss } from '../json/changed-by-json.js';
 import { withoutParsing } from '../json/json-text.js';
+import { shared } from '../versions/shared.js';
 
-const noted = new WeakMap<object, ResultLoss>();
+const noted = shared('resultLosses', new WeakMap<object, ResultLoss>());
 
 const exactLossOf = (result: unknown): ResultLoss | null => findJsonLoss(result, exact);
 

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import { isNativeError } from 'node:util/types';
+import { shared } from '../versions/shared.js';
 import { guardCallback } from './guard-callback.js';
 import { plainCopy } from './plain-copy.js';
 
@@ -31,14 +32,15 @@ type Level = Exclude<keyof Logger, 'child'>;
 const silent: LogMethod = () => {};
 
 /** Discards everything: the default logger. */
-export const silentLogger: Logger = Object.freeze({
-  trace: silent,
-  debug: silent,
-  info: silent,
-  warn: silent,
-  error: silent,
-  child: () => silentLogger,
-});
+export const silentLogger: Logger = shared(
+  'silentLogger',
+  Object.freeze(
+    loggerOf(
+      () => silent,
+      () => silentLogger,
+    ),
+  ),
+);
 
 function printed(level: 'info' | 'warn' | 'error'): LogMethod {
   // biome-ignore lint/suspicious/noConsole: the user has asked for the console

@@ -1,4 +1,6 @@
-const partsOfErrors = new WeakMap<object, string>();
+import { shared } from '../versions/shared.js';
+
+const partsOfErrors = shared('partsOfErrors', new WeakMap<object, string>());
 
 /**
  * Notes that a state machine beside the map has thrown `error`, so that the node's error can name it. Returns `error`, which

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { shared } from '../versions/shared.js';
 
 /*
  * A state machine that stores JSON as text should not parse it for a server that writes it out again. So a property can be given as
@@ -10,10 +11,8 @@ export interface Holder {
   readonly value: unknown;
 }
 
-/**
- * While this function is set, reading an unparsed property returns the function's result instead of parsing the text.
- */
-let substitute: ((text: string) => string) | null = null;
+/** While `substitute` is set, reading an unparsed property returns its result instead of parsing the text. */
+const reading = shared<{ substitute: ((text: string) => string) | null }>('jsonText', { substitute: null });
 
 /** The placeholder for unparsed text. It is random, so that no value can contain it. */
 const mark = randomUUID();
@@ -30,7 +29,7 @@ export function defineJsonText(holder: object, name: string, text: string): void
     enumerable: true,
     configurable: true,
     get(): unknown {
-      if (parsed === undefined && substitute !== null) return substitute(text);
+      if (parsed === undefined && reading.substitute !== null) return reading.substitute(text);
       parsed ??= { value: JSON.parse(text) };
       return parsed.value;
     },
@@ -44,12 +43,12 @@ const asText = (text: string): string => text;
 
 /** Runs `read`. Meanwhile, unparsed properties return their JSON text instead of being parsed. */
 export function withoutParsing<A, T>(read: (argument: A) => T, argument: A, replace = asText): T {
-  const outer = substitute;
-  substitute = replace;
+  const outer = reading.substitute;
+  reading.substitute = replace;
   try {
     return read(argument);
   } finally {
-    substitute = outer;
+    reading.substitute = outer;
   }
 }
 

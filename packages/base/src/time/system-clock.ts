@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 // By name, because Vitest's fake timers replace the functions of the default export.
 import { setImmediate as nodeSetImmediate } from 'node:timers';
 import type { Clock, Random, Timer } from '../contracts/clock.js';
+import { shared } from '../versions/shared.js';
 import { fakeTimeOf } from './fake-timers.js';
 
 /** The longest delay that `setTimeout` supports. Node treats a longer one as 1 ms. */
@@ -98,19 +99,22 @@ function defer(callback: () => void): void {
  * The clocks and timers of the process. The timers keep the process alive while a node runs. While the fake timers of
  * `node:test`, Vitest or Jest are on, it follows their time.
  */
-export const systemClock: Clock = Object.freeze({
-  now: () => (source.set === setTimeout ? source : currentSource()).now(),
-  wallNow: () => Date.now(),
-  setTimer,
-  defer,
-});
+export const systemClock: Clock = shared(
+  'systemClock',
+  Object.freeze({
+    now: () => (source.set === setTimeout ? source : currentSource()).now(),
+    wallNow: () => Date.now(),
+    setTimer,
+    defer,
+  }),
+);
 
 /**
  * Sets a timer that fires even if fake timers are turned on meanwhile. Sets none if `clock` is not the system's or follows
  * fake timers, because such a time may stand still.
  */
 export function setRealTimer(clock: Clock, callback: () => void, delayMs: number): Timer | undefined {
-  if (clock.setTimer !== setTimer) return undefined;
+  if (clock.setTimer !== systemClock.setTimer) return undefined;
   const { isFake, clear } = currentSource();
   if (isFake) return undefined;
   const timer = setTimeout(callback, Math.ceil(delayMs));

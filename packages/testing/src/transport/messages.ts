@@ -140,7 +140,9 @@ export const messageIn: Readonly<Record<Lane, (round: number) => Message>> = {
 
 /** A message, or a part of one, with its bytes spelled out, so that a view compares equal to a copy. */
 export function plain(value: unknown): unknown {
-  if (value instanceof EntryBlock) return plain(value.bytes);
+  // Not `instanceof`: the transport may use another copy of base.
+  const block: Partial<EntryBlock> = Object(value);
+  if (block.lastIndex !== undefined && typeof block.slice === 'function') return plain(block.bytes);
   if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value !== 'object' || value === null) return value;
