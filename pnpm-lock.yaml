@@ -1172,6 +1172,10 @@ importers:
         version: 10.4.0
 
   packages/resilience:
+    dependencies:
+      '@raft/base':
+        specifier: workspace:^
+        version: link:../base
     devDependencies:
       '@raft/core':
         specifier: workspace:*

@@ -4,6 +4,7 @@
  */
 
 export type { RaftEventType } from './api/events.js';
+export { transportDefaults } from './api/transport-defaults.js';
 export { defaultSnapshotMinBytes, type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export type { NodeStatus } from './api/types.js';
 export { detached } from './callbacks/detached.js';
@@ -72,7 +73,7 @@ export { heapBytes, heapBytesWithin } from './memory/heap-limit.js';
 export { heapSizeOf, heapSizeWithoutGaps } from './memory/heap-size.js';
 export { parentMemoryLimitBytes } from './memory/memory-limit.js';
 export { clientNames } from './network/client-names.js';
-export { isFixedHost, isLoopbackHost, isPlainOnNetwork } from './network/hosts.js';
+export { hostAndPort, isFixedHost, isLoopbackHost, isPlainOnNetwork } from './network/hosts.js';
 export { type NamedDial, Names } from './network/names.js';
 export { agentFor, proxyFor, viaProxy } from './network/proxy.js';
 export { callRules, consistencyAdvice } from './options/call-rules.js';
@@ -82,9 +83,12 @@ export { anyCase } from './text/any-case.js';
 export { durationPattern, formatDuration, parseDuration } from './text/duration-text.js';
 export { sizeText } from './text/size-text.js';
 export { Backoff } from './time/backoff.js';
-export { clientClock, defer, realNow, setTicker, setTimer, soon, stopwatch } from './time/client-timers.js';
+export { BlockedTime } from './time/blocked-time.js';
+export { cancellable } from './time/cancellable.js';
+export { clientClock, realNow, setTicker, setTimer, soon, stopwatch } from './time/client-timers.js';
 export { LostTime } from './time/lost-time.js';
 export { Pacer } from './time/pacer.js';
+export { pause } from './time/pause.js';
 export { setRealTimer } from './time/system-clock.js';
 export { within } from './time/with-deadline.js';
 export { lateLoad } from './versions/late-load.js';

@@ -1,6 +1,5 @@
 import { RaftError } from '@raft/base';
-import { isTooLate, lateCheckMs, neededMs, QueueGrowth, realNow } from '@raft/base/helpers';
-import { BlockedTime } from './blocked-time.js';
+import { BlockedTime, isTooLate, lateCheckMs, neededMs, QueueGrowth, realNow, setTimer } from '@raft/base/helpers';
 import type { RequestChannel } from './channel.js';
 import type { Call } from './pending.js';
 import type { CallQueue } from './queue.js';
@@ -10,6 +9,7 @@ import type { CallQueue } from './queue.js';
  * would make it reject the later part of an import that fits.
  */
 const maxShortenedMs = 30_000;
+const blockCheckMs = 100;
 
 /** Rejects the late calls of a flood that waits behind a full window, to make room for later ones. */
 export class LoadShedder {
@@ -24,7 +24,7 @@ export class LoadShedder {
   #checkAt = 0;
   readonly #growth = new QueueGrowth();
   /** A block of this process does not count as response time, except in a flood, whose calls must allow for the next one. */
-  readonly #blocked = new BlockedTime(() => this.#queue.first !== undefined && !this.#growth.isFlooded);
+  readonly #blocked = new BlockedTime();
   readonly #channel: RequestChannel;
   readonly #queue: CallQueue<Call>;
 
@@ -46,7 +46,7 @@ export class LoadShedder {
   /** The window has taken all that it can. `lastId` is the last attempt that it took now, or 0. */
   sent(lastId: number, now: number): void {
     this.#isFull = this.#queue.first !== undefined;
-    if (this.#isFull && !this.#growth.isFlooded) this.#blocked.measure(now);
+    this.#measureBlocks(now);
     this.#growth.endTurn(now, !this.#isFull);
     if (this.#timedId !== 0) return;
     this.#timedId = lastId;
@@ -92,6 +92,16 @@ export class LoadShedder {
     if (now < this.#checkAt) return;
     this.#checkAt = now + lateCheckMs;
     for (const call of this.#queue.all) rejects(call);
+  }
+
+  #measureBlocks(now: number): void {
+    if (this.#blocked.isMeasuring || this.#queue.first === undefined || this.#growth.isFlooded) return;
+    this.#blocked.expectAt(now + blockCheckMs);
+    setTimer(() => {
+      const firedAt = realNow();
+      this.#blocked.arrived(firedAt);
+      this.#measureBlocks(firedAt);
+    }, blockCheckMs);
   }
 
   /** Whether a call that is short of time has to give way to later ones. */

@@ -1,6 +1,6 @@
 import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/base';
 import type { Burst } from '@raft/base/helpers';
-import { defer, invalidArgument, onAbort, RecentErrors, realNow, setTimer } from '@raft/base/helpers';
+import { clientClock, invalidArgument, onAbort, RecentErrors, realNow, setTimer } from '@raft/base/helpers';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';
@@ -169,7 +169,7 @@ export class PendingCalls {
       const firedAt = moment();
       const hasStalled = firedAt.real - now.real - delayMs >= stallMs;
       // Node runs timers before I/O, so responses that have arrived in time may still be unread.
-      defer(() => this.#expire(firedAt, hasStalled));
+      clientClock.defer(() => this.#expire(firedAt, hasStalled));
     };
     this.#timer = setTimer(check, delayMs, { fakeDelayMs: this.#check.system - now.system });
   }

@@ -1,7 +1,8 @@
 import type { ApplyOptions } from '@raft/base';
+import { pause } from '@raft/base/helpers';
 import { isOverload, RetryDelays } from '@raft/kv/internal';
 import type { Kv } from './keys.js';
-import { Scope, sleep } from './waiting.js';
+import { Scope } from './waiting.js';
 
 /** A stopping node has little time left, and no long timer may outlive it. */
 const stoppingDelayMs = 250;
@@ -36,8 +37,8 @@ export function despiteOverload<T>(
     for (let delayMs = 0; isOverload(error) && clock.now() + delayMs < deadline; delayMs = delays.nextMs(error)) {
       if (delayMs > 0) {
         const isStopping = holdings.stopping.aborted;
-        using pause = new Scope(options?.signal, until, isStopping ? undefined : holdings.stopping);
-        await sleep(clock, isStopping ? stoppingDelayMs : delayMs, pause.signal);
+        using resting = new Scope(options?.signal, until, isStopping ? undefined : holdings.stopping);
+        await pause(isStopping ? stoppingDelayMs : delayMs, resting.signal, clock);
         options?.signal?.throwIfAborted();
         if (until?.aborted === true || holdings.hasEnded || clock.now() >= deadline) break;
       }

@@ -1,6 +1,5 @@
-import { once } from 'node:events';
 import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/base';
-import { Backoff, onAbort } from '@raft/base/helpers';
+import { Backoff, onAbort, pause } from '@raft/base/helpers';
 import type { KvEvent, KvWatchOptions } from '@raft/kv';
 import { RetryDelays } from '@raft/kv/internal';
 import type { Kv } from './keys.js';
@@ -93,7 +92,7 @@ export async function persist<T>(
       if (!isTransient(error)) throw error;
       cause = error;
     }
-    await sleep(clock, delays.nextMs(cause), limit);
+    await pause(delays.nextMs(cause), limit, clock);
   }
 }
 
@@ -107,13 +106,6 @@ export async function unlessStopped<T>({ holdings }: Kv, step: Promise<T>): Prom
   }
 }
 
-/** Resolves after the delay, or early when the signal aborts. */
-export async function sleep(clock: Clock, delayMs: number, signal: AbortSignal | undefined): Promise<void> {
-  using scope = new Scope(signal);
-  scope.abortAfter(clock, delayMs, () => null);
-  if (!scope.signal.aborted) await once(scope.signal, 'abort');
-}
-
 /** Repeats background work until the signal aborts, ignoring errors. Backs off while the work keeps ending quickly. */
 export async function repeatUntil(signal: AbortSignal, clock: Clock, work: () => Promise<unknown>): Promise<void> {
   const backoff = new Backoff(clock, { firstMs: 100, maxMs: 10_000 });
@@ -122,7 +114,7 @@ export async function repeatUntil(signal: AbortSignal, clock: Clock, work: () =>
     await work().catch(() => {});
     if (clock.now() - startedAt > 2 * pauseMs) backoff.reset();
     pauseMs = backoff.nextMs();
-    await sleep(clock, pauseMs, signal);
+    await pause(pauseMs, signal, clock);
   }
 }
 

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { agentFor } from '@raft/base/helpers';
+import { agentFor, cancellable } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import Consul from 'consul';
 
@@ -36,7 +36,7 @@ export class Agents {
       const index = (first + attempt) % this.#clients.length;
       try {
         const send = (ctx: EventEmitter): Promise<T> => request(this.#clients[index]!, ctx, attempt === 0);
-        const result = await within(this.#attemptMs + (attempt === 0 ? waitMs : 0), signal, send);
+        const result = await attemptWithin(this.#attemptMs + (attempt === 0 ? waitMs : 0), signal, send);
         this.#current = index;
         return result;
       } catch (error) {
@@ -49,38 +49,30 @@ export class Agents {
   /** Sends the request to every agent. Rejects only if all fail. */
   async callAll(request: Request<unknown>, signal: AbortSignal): Promise<void> {
     const results = await Promise.allSettled(
-      this.#clients.map((client) => within(this.#attemptMs, signal, (ctx) => request(client, ctx, true))),
+      this.#clients.map((client) => attemptWithin(this.#attemptMs, signal, (ctx) => request(client, ctx, true))),
     );
     const failures = results.filter((result) => result.status === 'rejected');
     if (failures.length === results.length) throw failures[0]!.reason;
   }
 }
 
-async function within<T>(
-  limitMs: number,
+function attemptWithin<T>(
+  timeoutMs: number,
   signal: AbortSignal | undefined,
   send: (ctx: EventEmitter) => Promise<T>,
 ): Promise<T> {
-  signal?.throwIfAborted();
-  const ctx = new EventEmitter();
-  const cancel = (): void => void ctx.emit('cancel');
-  let isLate = false;
-  const timer = setTimeout(() => {
-    isLate = true;
-    cancel();
-  }, limitMs);
-  signal?.addEventListener('abort', cancel, { once: true });
-  try {
-    return await send(ctx);
-  } catch (error) {
-    if (isLate) throw new Error(`no response within ${Math.round(limitMs)} ms`);
-    // The library's error holds the response, and through it the request with the token and the TLS key.
-    const { message, stack, code, statusCode } = error as NodeJS.ErrnoException & { readonly statusCode?: number };
-    throw Object.assign(new Error(message || code), { stack }, code && { code }, statusCode && { statusCode });
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener('abort', cancel);
-  }
+  const work = async (own: AbortSignal): Promise<T> => {
+    const ctx = new EventEmitter();
+    own.addEventListener('abort', () => ctx.emit('cancel'));
+    try {
+      return await send(ctx);
+    } catch (error) {
+      // The library's error holds the response, and through it the request with the token and the TLS key.
+      const { message, stack, code, statusCode } = error as NodeJS.ErrnoException & { readonly statusCode?: number };
+      throw Object.assign(new Error(message || code), { stack }, code && { code }, statusCode && { statusCode });
+    }
+  };
+  return cancellable(work, { signal, timeoutMs });
 }
 
 function problemOf(urls: readonly string[], { ca, cert, key }: AgentOptions): string | undefined {

@@ -1,6 +1,6 @@
+import { Backoff as Delays, pause } from '@raft/base/helpers';
 import { type Random, systemRandom } from '@raft/core';
 import { requireNumbers } from './options.js';
-import { pause } from './pause.js';
 
 /** The delays between retries. */
 export interface BackoffOptions {
@@ -30,11 +30,7 @@ export interface BackoffOptions {
  *     }
  */
 export class Backoff {
-  private readonly firstMs: number;
-  private readonly factor: number;
-  private readonly maxMs: number;
-  private readonly random: Random;
-  private boundMs: number;
+  private readonly delays: Delays;
 
   /** Throws `RAFT_INVALID_CONFIG` when an option is out of range. */
   constructor(options: BackoffOptions = {}) {
@@ -44,27 +40,31 @@ export class Backoff {
       ['retryBackoffFactor', retryBackoffFactor, 1],
       ['maxRetryDelayMs', maxRetryDelayMs, 0],
     ]);
-    this.firstMs = Math.min(retryDelayMs, maxRetryDelayMs);
-    this.factor = retryBackoffFactor;
-    this.maxMs = maxRetryDelayMs;
-    this.random = random;
-    this.boundMs = this.firstMs;
+    // With a clock that stands still, only `reset` starts the delays again.
+    this.delays = new Delays(
+      { now: () => 0 },
+      {
+        firstMs: Math.min(retryDelayMs, maxRetryDelayMs),
+        maxMs: maxRetryDelayMs,
+        factor: retryBackoffFactor,
+        jitter: (boundMs) => random() * boundMs,
+      },
+    );
   }
 
   /** Records a failure, and returns the next delay in milliseconds. */
   next(): number {
-    const delayMs = this.random() * this.boundMs;
-    this.boundMs = Math.min(this.boundMs * this.factor, this.maxMs);
-    return delayMs;
+    return this.delays.nextMs();
   }
 
   /** Returns to the first delay. Call it after a success. */
   reset(): void {
-    this.boundMs = this.firstMs;
+    this.delays.reset();
   }
 
   /** Waits for the next delay. Rejects with the reason of `signal` as soon as it aborts. */
-  pause(signal?: AbortSignal): Promise<void> {
-    return pause(this.next(), signal);
+  async pause(signal?: AbortSignal): Promise<void> {
+    await pause(this.next(), signal);
+    signal?.throwIfAborted();
   }
 }

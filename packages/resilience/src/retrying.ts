@@ -1,8 +1,8 @@
+import { pause } from '@raft/base/helpers';
 import { isRetryable, RaftError } from '@raft/core';
 import { ConstantBackoff, handleWhen, retry } from 'cockatiel';
 import { Backoff, type BackoffOptions } from './backoff.js';
 import { requireNumbers } from './options.js';
-import { pause } from './pause.js';
 import { unawaited } from './unawaited.js';
 import { within } from './within.js';
 
@@ -54,7 +54,10 @@ export async function retrying<T>(work: (attempt: Attempt) => T | Promise<T>, op
     }
   });
   const attempt = async (number: number, inner: AbortSignal): Promise<T> => {
-    if (number > 1) await pause(delayMs, inner);
+    if (number > 1) {
+      await pause(delayMs, inner);
+      inner.throwIfAborted();
+    }
     return work({ number, signal: inner });
   };
   return within((inner) => policy.execute((context) => attempt(context.attempt + 1, inner), inner), options);

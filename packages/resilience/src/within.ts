@@ -1,3 +1,4 @@
+import { cancellable } from '@raft/base/helpers';
 import { RaftError, type RaftErrorCode } from '@raft/core';
 
 export interface WithinOptions {
@@ -14,9 +15,6 @@ export interface WithinOptions {
   readonly timeoutCode?: RaftErrorCode;
 }
 
-/** Node fires a longer timer at once, so a timeout above these 24 days counts as none. */
-const longestTimerMs = 2 ** 31 - 1;
-
 /**
  * Runs `work`, and rejects at the deadline or when the caller's signal aborts, even if `work` never settles. The signal
  * passed to `work` aborts at the same time.
@@ -25,23 +23,7 @@ export async function within<T>(
   work: (signal: AbortSignal) => T | Promise<T>,
   options: WithinOptions = {},
 ): Promise<T> {
-  const { signal, timeoutMs = Number.POSITIVE_INFINITY } = options;
-  signal?.throwIfAborted();
-  const inner = new AbortController();
-  const { signal: ended } = inner;
-  const abandoned = new Promise<never>((_, reject) => {
-    ended.addEventListener('abort', () => reject(ended.reason), { once: true });
-  });
-  const onAbort = () => inner.abort(signal?.reason);
-  signal?.addEventListener('abort', onAbort, { once: true });
-  const timer =
-    timeoutMs <= longestTimerMs ? setTimeout(() => inner.abort(timeoutError(options)), timeoutMs) : undefined;
-  try {
-    return await Promise.race([work(ended), abandoned]);
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener('abort', onAbort);
-  }
+  return cancellable(work, options, () => timeoutError(options));
 }
 
 function timeoutError({ target, timeoutMs, timeoutCode }: WithinOptions): RaftError {

@@ -13,7 +13,6 @@ export const clientTimersOf = (clock) => ({
   clientClock: clock,
   realNow: clock.now,
   setTimer: clock.setTimer,
-  defer: clock.defer,
   soon: process.nextTick,
   stopwatch() {
     const start = clock.now();

@@ -1,36 +1,42 @@
 import type { Clock } from '../contracts/clock.js';
 
-/**
- * The delays between retries. They double from `firstMs` up to `maxMs`, and start again once nothing has failed for `maxMs`.
- */
+interface Growth {
+  readonly firstMs: number;
+  readonly maxMs: number;
+  /** Default 2. */
+  readonly factor?: number;
+  /** Shortens a delay, so that processes do not retry in step. Default: by up to half. */
+  readonly jitter?: (boundMs: number, now: number) => number;
+}
+
+/** The clock's fraction of a millisecond serves as chance, which keeps virtual time reproducible. */
+const byClock = (boundMs: number, now: number): number => Math.ceil(boundMs * (1 - (now - Math.floor(now)) / 2));
+
+/** The delays between retries. They grow from `firstMs` up to `maxMs`, and start again once nothing has failed for `maxMs`. */
 export class Backoff {
   readonly #clock: Pick<Clock, 'now'>;
-  readonly #firstMs: number;
-  readonly #maxMs: number;
-  #delayMs = 0;
+  readonly #growth: Required<Growth>;
+  #boundMs = 0;
   #retryAt = 0;
 
-  constructor(clock: Pick<Clock, 'now'>, { firstMs, maxMs }: { readonly firstMs: number; readonly maxMs: number }) {
+  constructor(clock: Pick<Clock, 'now'>, { firstMs, maxMs, factor = 2, jitter = byClock }: Growth) {
     this.#clock = clock;
-    this.#firstMs = firstMs;
-    this.#maxMs = Math.max(firstMs, maxMs);
+    this.#growth = { firstMs, maxMs: Math.max(firstMs, maxMs), factor, jitter };
   }
 
-  /**
-   * Counts a failure, and returns the delay before the retry. Jitter shortens it by up to half, so that processes do
-   * not retry in step. The jitter is the clock's fraction of a millisecond, which keeps virtual time reproducible.
-   */
+  /** Counts a failure, and returns the delay before the retry. */
   nextMs(): number {
+    const { firstMs, maxMs, factor, jitter } = this.#growth;
     const now = this.#clock.now();
-    if (now - this.#retryAt > this.#maxMs) this.reset();
-    this.#delayMs = Math.min(this.#maxMs, 2 * this.#delayMs || this.#firstMs);
-    const delayMs = Math.ceil(this.#delayMs * (1 - (now - Math.floor(now)) / 2));
+    if (now - this.#retryAt > maxMs) this.reset();
+    this.#boundMs = Math.min(maxMs, factor * this.#boundMs || firstMs);
+    const delayMs = jitter(this.#boundMs, now);
     this.#retryAt = now + delayMs;
     return delayMs;
   }
 
   /** Starts the delays again from `firstMs`. Call it after an attempt has succeeded. */
   reset(): void {
-    this.#delayMs = 0;
+    this.#boundMs = 0;
   }
 }

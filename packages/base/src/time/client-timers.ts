@@ -4,14 +4,13 @@
  * timeout, and nothing hangs if it does not, or if it discards them.
  */
 // Test runners replace the globals and the default export of this module, but not its named exports.
+
 import * as nodeTimers from 'node:timers';
 import type { Clock, Timer } from '../contracts/clock.js';
-import { systemClock } from './system-clock.js';
+import { longestDelayMs, systemClock } from './system-clock.js';
 
 const real = { ...nodeTimers };
 const { nextTick, uptime } = process;
-/** Node treats a longer delay as 1 ms. */
-const longestDelayMs = 2 ** 31 - 1;
 const roundingMs = 0.001;
 
 /** Monotonic milliseconds. Unlike `hrtime`, no test runner fakes their source. */
@@ -97,22 +96,8 @@ export function setTicker(callback: () => void, intervalMs: number): Timer {
   };
 }
 
-/** Like `setImmediate`. */
-export function defer(callback: () => void): void {
-  const set = globalThis.setImmediate;
-  if (set === real.setImmediate) return void set(callback);
-  let isDone = false;
-  const run = (): void => {
-    if (isDone) return;
-    isDone = true;
-    callback();
-  };
-  real.setImmediate(run);
-  set?.(run);
-}
-
 /** Like `process.nextTick`. If Jest has faked that before the import, the real one is out of reach. */
-export const soon: (callback: () => void) => void = 'clock' in nextTick ? defer : nextTick;
+export const soon: (callback: () => void) => void = 'clock' in nextTick ? systemClock.defer : nextTick;
 
 /**
  * `systemClock` with these timers, which keep the process alive. A test that fakes only some functions, and not
@@ -124,5 +109,4 @@ export const clientClock: Clock = Object.freeze<Clock>({
     globalThis.setImmediate === real.setImmediate
       ? systemClock.setTimer(callback, delayMs)
       : setTimer(callback, delayMs, { keepsAlive: true }),
-  defer,
 });

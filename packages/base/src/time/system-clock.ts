@@ -7,7 +7,7 @@ import { shared } from '../versions/shared.js';
 import { fakeTimeOf } from './fake-timers.js';
 
 /** The longest delay that `setTimeout` supports. Node treats a longer one as 1 ms. */
-const longestDelayMs = 2 ** 31 - 1;
+export const longestDelayMs = 2 ** 31 - 1;
 const realSetImmediate = nodeSetImmediate;
 
 /** A pair of timer functions, and the time by which their timers fire. */
@@ -79,11 +79,10 @@ function setTimer(callback: () => void, delayMs: number): Timer {
   };
 }
 
+/** Like `setImmediate`, which a test runner may have faked or removed. */
 function defer(callback: () => void): void {
-  if (setImmediate === realSetImmediate) {
-    setImmediate(callback);
-    return;
-  }
+  const set = globalThis.setImmediate;
+  if (set === realSetImmediate) return void set(callback);
   // The callback must run whether or not a test advances its fake timers.
   let isDone = false;
   const run = (): void => {
@@ -92,7 +91,7 @@ function defer(callback: () => void): void {
     callback();
   };
   realSetImmediate(run);
-  setImmediate(run);
+  set?.(run);
 }
 
 /**

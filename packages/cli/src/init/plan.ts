@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { join, posix, resolve } from 'node:path';
-import { invalidArgument, isLoopbackHost } from '@raft/base/helpers';
+import { hostAndPort, invalidArgument, isLoopbackHost } from '@raft/base/helpers';
 
 export interface InitOptions {
   readonly dir: string;
@@ -85,5 +85,4 @@ export const runsHere = ({ host }: PlannedNode): boolean => isLoopbackHost(host)
 export const fileOf = (node: PlannedNode, name: string): string =>
   (runsHere(node) ? join : posix.join)(node.configDir, name);
 
-export const adminUrlOf = ({ host, ports }: PlannedNode): string =>
-  `https://${isIPv6(host) ? `[${host}]` : host}:${ports.admin}`;
+export const adminUrlOf = ({ host, ports }: PlannedNode): string => `https://${hostAndPort(host, ports.admin)}`;

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { hostAndPort } from '@raft/base/helpers';
 import { exitReasonIn } from './log-tail.js';
 import type { MemberConfig } from './members.js';
 import type { NodeReport } from './report.js';
@@ -39,7 +40,7 @@ export class MemberProcess {
   ) {
     this.#program = program;
     this.member = member;
-    this.url = `http://${member.host.includes(':') ? `[${member.host}]` : member.host}:${member.httpPort}`;
+    this.url = `http://${hostAndPort(member.host, member.httpPort)}`;
     this.files = files;
     this.#onUnexpectedExit = onUnexpectedExit;
   }

@@ -1,4 +1,4 @@
-import { isIP } from 'node:net';
+import { hostAndPort } from '@raft/base/helpers';
 
 export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';
 
@@ -6,7 +6,7 @@ export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host 
 export const isUndialable = (host: string): boolean => /^\[?[0:.]+\]?$|^\*$/.test(host);
 
 export const serverUrl = (host: string, port: number, usesTls: boolean): string =>
-  `${usesTls ? 'https' : 'http'}://${isIP(host) === 6 ? `[${host}]` : host}:${port}`;
+  `${usesTls ? 'https' : 'http'}://${hostAndPort(host, port)}`;
 
 /** The host of `HOST:PORT` or `[IPV6]:PORT`. */
 export const hostIn = (place: string): string => place.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

@@ -1,7 +1,8 @@
 import { RaftError, type Timer } from '@raft/base';
+import { pause } from '@raft/base/helpers';
 import { RetryDelays } from '@raft/kv/internal';
 import { despiteOverload, urgent } from '../overload.js';
-import { nextEvent, Scope, sleep } from '../waiting.js';
+import { nextEvent, Scope } from '../waiting.js';
 import { claimAndRun, claimWithSteps } from './claims.js';
 import { toleranceMs } from './gaps.js';
 import { type Plan, Planner } from './planner.js';
@@ -51,7 +52,7 @@ export class Instance {
     const reason = new RaftError('RAFT_STOPPED', 'the cron job was stopped');
     this.#stopping.abort(reason);
     if (timeoutMs === 0) this.#aborting.abort(reason);
-    void sleep(this.#setup.kv.clock, timeoutMs, this.#aborting.signal).then(() => this.#aborting.abort(reason));
+    void pause(timeoutMs, this.#aborting.signal, this.#setup.kv.clock).then(() => this.#aborting.abort(reason));
     if (mayAwait(this.#setup)) await this.#done;
   }
 
@@ -68,7 +69,7 @@ export class Instance {
         if (code !== 'RAFT_COMPACTED' && code !== 'RAFT_NOT_STARTED') {
           reporter.remind('cluster', code, kv.clock.wallNow(), () => error);
         }
-        await sleep(kv.clock, delays.nextMs(error), signal);
+        await pause(delays.nextMs(error), signal, kv.clock);
       }
     }
   }
@@ -133,7 +134,7 @@ export class Instance {
     const key = `${prefix}doubt`;
     const asked = await kv.cas(key, { version: 0 }, true, { ttlMs: recheckMs, signal });
     const version = asked.ok ? asked.version : (asked.current?.version ?? asked.index);
-    await sleep(kv.clock, objectionMs, signal);
+    await pause(objectionMs, signal, kv.clock);
     const { ok, results } = await kv.txn(
       {
         if: [...stored.unchanged('running'), { key, version }],

@@ -3,10 +3,10 @@
  * @module
  */
 
+export { pause } from '@raft/base/helpers';
 export { registration } from './registration.js';
 export { type Registrar, RegistrationKeeper, type Renewal } from './registration-keeper.js';
 export {
-  pause,
   type RegistryBackend,
   type RegistryOptions,
   type RegistryView,

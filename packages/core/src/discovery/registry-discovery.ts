@@ -8,8 +8,7 @@ import type {
   LoggerLike,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { reduceError, toLogger } from '@raft/base/helpers';
-import { unlessAborted } from '../util/unless-aborted.js';
+import { cancellable, pause, reduceError, toLogger } from '@raft/base/helpers';
 import { isOwn } from './own-registration.js';
 
 /** The registered nodes at a position in the registry's history. Of several entries with one id, the last counts. */
@@ -184,7 +183,7 @@ class RegistryDiscovery implements Discovery {
         const began = performance.now();
         const hasWaited = position !== undefined;
         const limitMs = timeoutMs + (hasWaited ? refreshIntervalMs : 0);
-        const view = await within(limitMs, ended, (own) => this.#view(own, position));
+        const view = await request((own) => this.#view(own, position), ended, limitMs);
         if (wasAway) doubtsUntil = performance.now() + graceMs;
         wasAway = false;
         for (const { id } of view.nodes) missingSince.delete(id);
@@ -238,7 +237,7 @@ class RegistryDiscovery implements Discovery {
   async #call<T>(work: (signal: AbortSignal) => Promise<T>, limitMs = this.#options.timeoutMs): Promise<T> {
     if (this.#ending.signal.aborted) throw this.#error('was stopped');
     try {
-      return await within(limitMs, this.#ending.signal, work);
+      return await request(work, this.#ending.signal, limitMs);
     } catch (cause) {
       throw this.#failed(cause);
     }
@@ -253,20 +252,8 @@ class RegistryDiscovery implements Discovery {
   }
 }
 
-/** Gives `work` its own signal, so that its listeners do not outlive the call. */
-async function within<T>(limitMs: number, signal: AbortSignal, work: (own: AbortSignal) => Promise<T>): Promise<T> {
-  const own = new AbortController();
-  const end = (): void => own.abort(signal.reason);
-  const timer = setTimeout(() => own.abort(new Error(`no response within ${limitMs} ms`)), limitMs);
-  signal.addEventListener('abort', end, { once: true });
-  try {
-    return await unlessAborted(work(own.signal), own.signal);
-  } catch (error) {
-    throw reduceError(error);
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener('abort', end);
-  }
+function request<T>(work: (own: AbortSignal) => Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
+  return cancellable(work, { signal, timeoutMs }).catch((error: unknown) => Promise.reject(reduceError(error)));
 }
 
 /**
@@ -290,18 +277,4 @@ function* changesTo(
     known.set(node.id, node);
     yield { type: before === undefined ? 'added' : 'updated', node };
   }
-}
-
-/** Resolves after the delay, or as soon as `signal` aborts. For backends that wait between polls. */
-export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
-  return new Promise((resolve) => {
-    const done = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', done);
-      resolve();
-    };
-    const timer = setTimeout(done, delayMs);
-    signal.addEventListener('abort', done, { once: true });
-  });
 }

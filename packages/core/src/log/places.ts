@@ -1,3 +1,4 @@
+import { hostAndPort } from '@raft/base/helpers';
 import { isAddress, isDialable } from './member-checks.js';
 
 interface Place {
@@ -13,5 +14,5 @@ export function placeIn(text: unknown): Place | null {
 }
 
 export function placeText({ address, port }: Place): string {
-  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+  return hostAndPort(address, port);
 }

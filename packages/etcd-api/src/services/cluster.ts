@@ -1,9 +1,7 @@
-import { isIPv6 } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { hostAndPort } from '@raft/base/helpers';
 import { type Backend, idOf } from '../backend.js';
 import { type Context, type Methods, unary } from './method.js';
-
-export const hostAndPort = (host: string, port: number): string => `${isIPv6(host) ? `[${host}]` : host}:${port}`;
 
 export function clusterMethods(context: Context): Methods {
   const { backend } = context;

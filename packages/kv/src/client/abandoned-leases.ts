@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, systemClock } from '@raft/base';
-import { detached, type Holdings } from '@raft/base/helpers';
+import { detached, type Holdings, pause } from '@raft/base/helpers';
 import type { KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
 import { pagesOf } from './pages.js';
@@ -76,7 +76,7 @@ export class AbandonedLeases {
         await this.#sweep();
       } catch (error) {
         if (signal.aborted || !isUnanswered(error)) break;
-        await pause(clock, delays.nextMs(error));
+        await pauseInBackground(clock, delays.nextMs(error));
       }
     }
     active.delete(this.#node);
@@ -146,8 +146,8 @@ async function all(requests: readonly Promise<void>[]): Promise<void> {
 /**
  * Waits for `delayMs` without keeping the process alive, so that a script can exit while its cluster is unreachable.
  */
-function pause(clock: Clock, delayMs: number): Promise<void> {
+function pauseInBackground(clock: Clock, delayMs: number): Promise<void> {
   // Compare `now` and not the clocks: the clock of `joinCluster` is another object, but also uses the system's time.
   if (clock.now === systemClock.now) return delay(delayMs, undefined, { ref: false });
-  return new Promise((resolve) => clock.setTimer(resolve, delayMs));
+  return pause(delayMs, undefined, clock);
 }

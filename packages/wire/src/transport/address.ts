@@ -1,9 +1,5 @@
 import { isIP } from 'node:net';
 
-export function hostAndPort(host: string, port: number): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
 export function isWildcard(host: string): boolean {
   return host === '0.0.0.0' || host === '::';
 }

@@ -5,8 +5,8 @@ import {
   type TLSSocket,
   type Server as TlsServer,
 } from 'node:tls';
+import { hostAndPort } from '@raft/base/helpers';
 import { RaftError, type Timer, type TransportContext } from '@raft/core';
-import { hostAndPort } from './address.js';
 import { isKeyed, keyedServerOptions, keysOf } from './keys.js';
 import { LogThrottle } from './log-throttle.js';
 import { OpenSockets } from './open-sockets.js';

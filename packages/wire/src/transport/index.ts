@@ -1,7 +1,6 @@
 export { decodeHandshake } from '../handshake/codec.js';
 export type { Handshake } from '../handshake/handshake.js';
 export { checkHandshake, refusalError } from '../handshake/rules.js';
-export { hostAndPort } from './address.js';
 export {
   type Carrier,
   type Connection,

@@ -1,4 +1,4 @@
-import { isLoopbackHost } from '@raft/base/helpers';
+import { isLoopbackHost, transportDefaults } from '@raft/base/helpers';
 import { RaftError, type TlsOptions } from '@raft/core';
 import type { CircuitLimits } from '@raft/resilience';
 import { defaultPeerNames, isPeerName } from './peer-names.js';
@@ -114,26 +114,19 @@ const maxTimerMs = 2 ** 31 - 1;
  * @param name of the transport, for the message
  */
 export function resolveOptions(name: string, options: TransportOptions): TransportSettings {
-  const maxMessageBytes = options.maxMessageBytes ?? 4 * mebibyte;
+  const maxMessageBytes = options.maxMessageBytes ?? transportDefaults.maxMessageBytes;
   const { advertiseAddress = '' } = options;
   const settings: TransportSettings = {
     host: isLoopbackHost(advertiseAddress) ? advertiseAddress : '0.0.0.0',
     port: 7000,
-    timeoutMs: 10_000,
-    connectionTimeoutMs: 5_000,
-    idleTimeoutMs: 300_000,
-    keepAlive: true,
-    keepAliveIntervalMs: 30_000,
-    keepAliveTimeoutMs: 10_000,
-    maxConnections: 100,
+    ...transportDefaults,
     maxQueueBytes: Math.max(5 * maxMessageBytes, 32 * mebibyte),
-    multiplexing: true,
     circuitBreaker: {},
     previousClusterSecrets: [],
     allowUnauthenticated: false,
     ...defined(options),
     maxMessageBytes,
-    compression: { enabled: false, level: 6, thresholdBytes: 1024, ...defined(options.compression ?? {}) },
+    compression: { ...transportDefaults.compression, ...defined(options.compression ?? {}) },
   };
   const problems = problemsOf(settings);
   if (problems.length === 0) return settings;

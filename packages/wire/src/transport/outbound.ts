@@ -1,11 +1,11 @@
 import type { NamedDial } from '@raft/base/helpers';
+import { hostAndPort } from '@raft/base/helpers';
 import { type PeerAddress, RaftError, type RaftErrorCode, type RaftErrorOptions, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
 import { anyNode, type Handshake, type HandshakeReply } from '../handshake/handshake.js';
 import { proofOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
-import { hostAndPort } from './address.js';
 import { isBrokenOff } from './address-problem.js';
 import { Backlog } from './backlog.js';
 import { type Connection, type DialEvents, type Frame, FrameKind, frameOf } from './carrier.js';

@@ -1,12 +1,11 @@
 import type { RaftError } from '@raft/base';
-import { isTooLate, lateCheckMs, neededMs, QueueGrowth, RecentErrors } from '@raft/base/helpers';
+import { BlockedTime, isTooLate, lateCheckMs, neededMs, QueueGrowth, RecentErrors } from '@raft/base/helpers';
 import { memoryIsShort, overloaded } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { TripTimer } from '../telemetry/trip-timer.js';
 import type { AppendedProposals } from './appended-proposals.js';
 import type { ApplyCall } from './apply-call.js';
 import { ApplyRate } from './apply-rate.js';
-import { BlockedTime } from './blocked-time.js';
 import type { Lanes } from './lanes.js';
 import type { WorkWindow } from './work-limit/work-window.js';
 
@@ -37,6 +36,9 @@ export class FlowControl<R> {
   readonly #rate = new ApplyRate();
   readonly #growth = new QueueGrowth();
   readonly #blocked = new BlockedTime();
+  #blockedMs = 0;
+  /** The deadline of the queue's first command. A queue that outlasts it holds a flood, whose blocks are likely to recur. */
+  #burstEndsAt: number | null = null;
   /** The time that a command takes from the queue to its result. */
   readonly #trip = new TripTimer(8);
   readonly #errors: RecentErrors;
@@ -118,10 +120,21 @@ export class FlowControl<R> {
 
   /** Rejects the queued calls that are too late. Call it in a flush with queued commands, before any batch is taken. */
   beginFlush(now: number): void {
-    const { options, replica } = this.parts;
     const { first } = this.lanes.ordinary.queue;
-    if (first !== undefined) this.#blocked.flushed(now, this.#busyMs, options.heartbeatIntervalMs, first.deadline);
-    if (replica.leader !== null) this.#shed(now);
+    if (first !== undefined) this.#measureBlocks(now, first.deadline);
+    if (this.parts.replica.leader !== null) this.#shed(now);
+  }
+
+  /**
+   * Adds up the time in which something other than a command blocked the event loop while a burst was queued. A node
+   * flushes at least once per heartbeat, so a longer gap between two flushes shows such a block.
+   */
+  #measureBlocks(now: number, firstDeadline: number): void {
+    this.#burstEndsAt ??= firstDeadline;
+    if (now >= this.#burstEndsAt) return;
+    const at = now - this.#busyMs;
+    this.#blockedMs = this.#blocked.arrived(at);
+    this.#blocked.expectAt(at + this.parts.options.heartbeatIntervalMs);
   }
 
   /** Updates the estimates. Call it after `beginFlush`, once the flush has passed on all the commands that it could. */
@@ -131,7 +144,7 @@ export class FlowControl<R> {
     // Overdue batches take time and count no bytes, so they would make the rate seem too low.
     const hasRate = this.parts.replica.leader !== null && !logged.isOverdue(now);
     if (!hasRate || lanes.ordinary.queue.all.length === 0) this.#rate.reset();
-    else this.#rate.sample(now - this.#blocked.totalMs, logged.appliedBytes, this.#windowBytes);
+    else this.#rate.sample(now - this.#blockedMs, logged.appliedBytes, this.#windowBytes);
     if (this.#rate.waitMs(1) > 0) this.#sweep();
   }
 
@@ -139,7 +152,9 @@ export class FlowControl<R> {
   noteQueue(now: number): void {
     const isEmpty = this.lanes.ordinary.queue.all.length === 0;
     this.#growth.endTurn(now, isEmpty, this.window.hasHeldBack ? this.window.entries : 0);
-    if (isEmpty) this.#blocked.queueEmptied();
+    if (!isEmpty) return;
+    this.#blocked.expectAt();
+    this.#burstEndsAt = null;
   }
 
   #noRoom(why: string): RaftError {
