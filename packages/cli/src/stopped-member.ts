@@ -1,5 +1,6 @@
 /** The store in a directory of `joinCluster`, found without a configuration file. */
 
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { invalidArgument } from '@raft/base/helpers';
 import { type ConfiguredStorage, createStorage } from '@raft/config';
@@ -76,6 +77,7 @@ export async function* backupOfStopped(
   { storage: original, config }: ConfiguredStorage,
   io: Terminal,
 ): AsyncGenerator<Uint8Array> {
+  await requireUsedStore(dir);
   const record = await recordIn(dir);
   if (record?.module !== null || (record.machines ?? []).length > 0) {
     const why =
@@ -105,6 +107,15 @@ export async function* backupOfStopped(
   await using node = new RaftNode({ nodeId, clusterId, storage, transport, stateMachine: new KvStateMachine() });
   await node.start();
   yield* node.backup({ signal: io.signal, timeoutMs: 600_000 });
+}
+
+async function requireUsedStore(dir: string): Promise<void> {
+  const marker = (await import('@raft/node/local')).unusedMarkerOf(dir);
+  if (!existsSync(marker)) return;
+  const problem = `the member in ${dir} last ran on a store that is given in code, so the store in that directory may be old`;
+  throw invalidArgument(
+    `${problem}: set adminPort, and use --endpoint. To back up that store anyway, remove ${marker}`,
+  );
 }
 
 async function copyOf(original: Storage): Promise<Storage> {

@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { joinCluster } from '@raft/node';
@@ -29,6 +29,27 @@ it('a member with its own store is operated through its port, and never starts e
   await RaftNode.restore(createReadStream(file), storage);
   await using restored = await joinCluster({ dir, thread: false, storage });
   expect((await restored.kv.get('greeting')).value).toBe('hello');
+}, 120_000);
+
+it('the store that a member has left for its own is not backed up, until the member has run on it again', async () => {
+  const dir = newFolder();
+  const file = join(newFolder(), 'backup');
+  const backUp = () => raft(['--dir', dir, 'backup', file]);
+  await (await joinCluster({ dir, thread: false })).stop();
+  expect((await backUp()).code).toBe(0);
+  for (const name of readdirSync(dir).filter((one) => one.startsWith('raft.db'))) rmSync(join(dir, name));
+  expect((await raft(['--dir', dir, 'restore', file, '--yes'])).code).toBe(0);
+  const storage = memoryStorage();
+  await RaftNode.restore(createReadStream(file), storage);
+  const refused = { code: 1, notes: expect.stringContaining('last ran on a store that is given in code') };
+  {
+    await using member = await joinCluster({ dir, thread: false, storage });
+    await member.kv.set('only', 'in its own store');
+    expect(await backUp()).toMatchObject(refused);
+  }
+  expect(await backUp()).toMatchObject(refused);
+  await (await joinCluster({ dir, thread: false })).stop();
+  expect((await backUp()).code).toBe(0);
 }, 120_000);
 
 it('a member with its own store does not start empty after a recovery', async () => {

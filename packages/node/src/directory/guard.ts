@@ -6,6 +6,7 @@ import { type MemberSettings, storageOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf, serverProfileOf } from './profile.js';
 import { checkMachines, readRecord, recordFileOf, rejection, writeRecord } from './record.js';
+import { markStore, unusedMarkerOf } from './unused-store.js';
 
 type GuardedNode = Pick<ConfiguredNode, 'config' | 'access' | 'start'>;
 
@@ -36,7 +37,20 @@ export class DirectoryGuard {
     this.#checkPlace(isNew);
     await this.check();
     await this.#node.start();
+    this.#markStore();
     if (isNew) this.record();
+  }
+
+  /** A member with a store of its own has no socket, so `raft --dir` would take a store beside a record for its stopped one. */
+  #markStore(): void {
+    const isUnused = this.#settings?.hasOwn?.storage === true;
+    const isConcerned = isUnused ? readRecord(this.#dir) !== undefined : this.#keepsRecord();
+    try {
+      if (isConcerned) markStore(this.#dir, { isUnused });
+    } catch (error) {
+      const { message } = RaftError.from(error);
+      this.#warn(`cannot update ${unusedMarkerOf(this.#dir)}, so back up with --endpoint instead of --dir: ${message}`);
+    }
   }
 
   /** No new store is created where it would be lost. An existing one opens, because the member needs its data. */
@@ -70,7 +84,7 @@ export class DirectoryGuard {
    * settings fit its data and its cluster.
    */
   record(neededMachines: readonly string[] = []): void {
-    if (!this.#hasDirectory() || this.#node.config.storage.type === 'memory') return;
+    if (!this.#keepsRecord()) return;
     try {
       writeRecord(this.#dir, { ...this.profile, neededMachines });
     } catch (error) {
@@ -78,6 +92,10 @@ export class DirectoryGuard {
       const { message } = RaftError.from(error);
       this.#warn(`cannot write ${recordFileOf(this.#dir)}, so wrong options may go unnoticed: ${message}`);
     }
+  }
+
+  #keepsRecord(): boolean {
+    return this.#hasDirectory() && this.#node.config.storage.type !== 'memory';
   }
 
   #isNew(): boolean {

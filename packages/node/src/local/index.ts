@@ -4,5 +4,6 @@
  * @module
  */
 export { readRecord } from '../directory/record.js';
+export { unusedMarkerOf } from '../directory/unused-store.js';
 export { isServed } from './address.js';
 export { adminSocket, mapClient } from './operator.js';
