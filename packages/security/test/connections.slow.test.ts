@@ -167,6 +167,30 @@ describe.each(chainViews)('with chains %s', (_, view) => {
     expect(await files.reload()).toBe(true);
   });
 
+  it("a file that ends just before a member's own authority is rejected, and ends no connection", async () => {
+    useVirtualTime();
+    const caFile = pki.write('ca', pki.text('other.crt', 'root.crt'));
+    const { open, files } = await guardedServer(pki, { caFile });
+    files.requireUsage?.('clientAuth');
+    const { socket } = await open('bob');
+    pki.write('ca', pki.text('other.crt'));
+    await expect(files.reload()).rejects.toThrow("ends before the authority of this node's certificate");
+    vi.advanceTimersByTime(5_000);
+    expect(socket.destroyed).toBe(false);
+  });
+
+  it.each([
+    ['a member loses the authority after its own', 'clientAuth', ['root.crt', 'other.crt'], 'root.crt'],
+    ['a member loses its own authority from the start', 'clientAuth', ['root.crt', 'other.crt'], 'other.crt'],
+    ['a port for clients loses its own authority from the end', 'serverAuth', ['other.crt', 'root.crt'], 'other.crt'],
+  ] as const)('the file is loaded if %s', async (_, usage, before, kept) => {
+    const { files } = await guardedServer(pki, { caFile: pki.write('ca', pki.text(...before)) });
+    files.requireUsage?.(usage);
+    pki.write('ca', pki.text(kept));
+    expect(await files.reload()).toBe(true);
+    expect(files.current.ca).toBe(pki.text(kept));
+  });
+
   it('an intermediate with the name of its root loses its connections with that root', async () => {
     useVirtualTime();
     pki.root('successor');

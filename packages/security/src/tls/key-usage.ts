@@ -19,6 +19,10 @@ export class RequiredUsages {
     this.#required.add(usage);
   }
 
+  has(usage: Usage): boolean {
+    return this.#required.has(usage);
+  }
+
   /** Rejects if `next` lacks a required usage that `current` has. */
   async check(current: TlsCredentials, next: TlsCredentials, certFile: string): Promise<void> {
     if (this.#required.size === 0 || next.cert === current.cert) return;

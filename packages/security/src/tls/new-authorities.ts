@@ -14,6 +14,21 @@ export function checkAuthoritiesAreWhole(current: TlsCredentials, bytes: Buffer,
 }
 
 /**
+ * Throws if `next` has only the first of the current authorities, and so lacks that of its own certificate. A file that is cut off
+ * between two certificates looks like that, and would part a member from all its peers.
+ */
+export function checkOwnAuthorityIsReached(
+  current: TlsCredentials,
+  { ca, cert }: TlsCredentials,
+  caFile: string,
+): void {
+  const isShortened = ca !== undefined && ca !== current.ca && current.ca?.startsWith(ca) === true;
+  if (!isShortened || !trusts(current.ca, cert) || trusts(ca, cert)) return;
+  const next = 'Copy the file again; to drop that authority, first replace the certificate';
+  throw new Error(`${caFile} ends before the authority of this node's certificate. ${next}`);
+}
+
+/**
  * `current` with the authorities in `caFile`, for the time in which its certificate or key is rejected: an authority
  * that is withdrawn must not stay trusted until then. It is `current` itself if the file is unusable, or drops the
  * authority of the certificate in use, which would cut the node off from its peers.
