@@ -1,15 +1,15 @@
-import { RaftError } from '@raft/base';
+import { type NewMember, RaftError } from '@raft/base';
 import type { EventListener } from '@raft/base/helpers';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import { memberOf } from '../../log/configuration.js';
+import { isLearner, memberOf } from '../../log/configuration.js';
 import { backupAdvice } from '../../util/advice.js';
 import { originOf } from '../identity/admission-server.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { Place, RejoinRequest, RejoinResponse } from '../loop/peer-payloads.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
-import { planReset } from '../membership/changes.js';
+import { newcomersOf, planReset } from '../membership/changes.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { RecentAnswer } from './recent-answer.js';
 
@@ -52,7 +52,9 @@ export class Rejoining {
     if (clock.now() < this.askedAt + options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
     const data = replica.hasCluster ? { origin: originOf(replica), term: replica.term } : null;
-    const request: RejoinRequest = { ...address(), data };
+    const { configuration, id } = replica;
+    const staysLearner = isLearner(configuration, id) && !newcomersOf(configuration).includes(id);
+    const request: RejoinRequest = { ...address(), data, ...(staysLearner && { learner: true }) };
     for (const peer of listed()) {
       const answered = (response: RejoinResponse): void => {
         if (response === null) return;
@@ -66,7 +68,8 @@ export class Rejoining {
   }
 
   /** Handles a rejoin request on the leader. Resolves with the reason for a rejection, or with an empty string. */
-  private async decide({ id, incarnation }: PeerIdentity, { address, port, data }: RejoinRequest): Promise<string> {
+  private async decide({ id, incarnation }: PeerIdentity, request: RejoinRequest): Promise<string> {
+    const { address, port, data, learner } = request;
     const { replica, options, listed } = this.parts;
     const member = memberOf(replica.configuration, id);
     if (member !== undefined && [incarnation, ''].includes(member.incarnation)) return '';
@@ -81,7 +84,7 @@ export class Rejoining {
     if (member !== undefined) {
       return data === null ? this.replace(id, { address, port }) : `member '${id}' has other data than this node`;
     }
-    await this.add(id, { address, port });
+    await this.add({ id, address, port, ...(learner === true && { learner }) });
     return '';
   }
 
@@ -89,17 +92,17 @@ export class Rejoining {
    * Adds the node as a member. The `addNode` request stays pending until the node is promoted. It is aborted if the
    * node leaves before that, because a retry under the next leader would add the node again.
    */
-  private async add(id: string, place: Place): Promise<void> {
+  private async add(member: NewMember): Promise<void> {
     const { leaderRpc, options, emitter } = this.parts;
     const left = new AbortController();
     const onLeft: EventListener<'node.left'> = ({ data }) => {
-      if (data.nodeId === id) left.abort();
+      if (data.nodeId === member.id) left.abort();
     };
     emitter.on('node.left', onLeft);
     try {
       await leaderRpc.call(
         'addNode',
-        { member: { id, ...place } },
+        { member },
         { timeoutMs: options.membershipTimeoutMs, repeatable: true },
         {
           signal: left.signal,

@@ -93,8 +93,8 @@ export class Departures {
     const { replica, options, autopilot, memberFacts } = this.parts;
     const { configuration, time } = replica;
     const { voters } = configuration;
-    // A member that was added to stay a learner is not removed, because it would rejoin as a learner that gets
-    // promoted.
+    // A member that was added to stay a learner is not removed, because it would then not know that it was
+    // one, and be promoted when it rejoins.
     const mayVote = voters.includes(request.id) || newcomersOf(configuration).includes(request.id);
     if (!this.isMember(request) || !mayVote) return { promote: [], remove: [], isFinal: true };
     const remove = request.leaves ? [request.id] : [];

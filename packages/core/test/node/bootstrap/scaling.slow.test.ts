@@ -85,6 +85,21 @@ describe('a cluster that follows its registry', () => {
     await cluster.settles(five);
   });
 
+  it('takes back a learner as a learner', async () => {
+    await using cluster = await ScaledCluster.of(five);
+    await cluster.node('a').demoteNode('e');
+    await after(1_000);
+    await cluster.down(['e']);
+    await cluster.settles([...three, 'd']);
+    await cluster.up(['e']);
+    await cluster.node('a').apply({ add: 1 });
+    await after(10_000);
+    expect(cluster.machine('e').total).toBe(8);
+    expect(cluster.node('a').configuration().configuration.learners).toEqual(['e']);
+    await cluster.node('a').promoteNode('e');
+    await cluster.settles(five);
+  });
+
   it('removes no member that responds, whatever the registry says', async () => {
     await using cluster = await ScaledCluster.of(five);
     for (const id of five) {
