@@ -7,6 +7,7 @@ export type { RaftEventType } from './api/events.js';
 export { transportDefaults } from './api/transport-defaults.js';
 export { defaultSnapshotMinBytes, type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export type { NodeStatus } from './api/types.js';
+export { callerNames, marked, newMarker } from './callbacks/call-stack.js';
 export { detached } from './callbacks/detached.js';
 export { checkSignal, onAbort } from './callbacks/on-abort.js';
 export { having, isMethod } from './callbacks/optional-methods.js';

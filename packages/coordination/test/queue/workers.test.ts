@@ -128,6 +128,41 @@ it('stop can be an event listener', async () => {
   ).resolves.toBeUndefined();
 });
 
+it.each([
+  ['awaits', async (worker) => void (await worker.stop())],
+  ['returns', async (worker) => worker.stop()],
+  ['awaits among other promises', (worker) => Promise.all([worker.stop(), 1])],
+])('a handler that %s the stop of its worker completes its job, and no other job starts', async (_, stop) => {
+  await using one = await alone();
+  await one.jobs.pushMany([1, 2, 3]);
+  const ended = [];
+  const handler = async ({ value }) => {
+    await new Promise((resolve) => one.kv.clock.setTimer(resolve, 10));
+    await stop(worker);
+    ended.push(value);
+  };
+  const worker = one.jobs.work(handler, { concurrency: 2 });
+  await after(1_000);
+  expect(ended).toEqual([1, 2]);
+  expect(await one.jobs.counts()).toMatchObject({ active: 0, waiting: 1 });
+});
+
+it("a stop waits for the jobs if their handler only starts it, or if another worker's handler awaits it", async () => {
+  await using one = await alone();
+  const seen = [];
+  const worker = one.jobs.work(async () => {
+    void worker.stop().then(() => seen.push('stopped'));
+    await other.push(1);
+    await new Promise((resolve) => one.kv.clock.setTimer(resolve, 500));
+    seen.push('ended');
+  });
+  const other = queue(one.kv, 'other');
+  other.work(() => worker.stop().then(() => seen.push('stopped')), quiet);
+  await one.jobs.push(1);
+  await after(1_000);
+  expect(seen).toEqual(['ended', 'stopped', 'stopped']);
+});
+
 it('a loop that ends during its acknowledgement is removed from the idle workers', async () => {
   await using one = await alone();
   await one.jobs.push(1, { delayMs: 100 });

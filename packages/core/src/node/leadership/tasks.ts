@@ -1,7 +1,7 @@
 import type { Timer } from '@raft/base';
+import { callerNames, marked, newMarker } from '@raft/base/helpers';
 import { hasQuorum } from '../loop/failure-detector.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { callerNames, newMarker, runMarked } from './call-stack.js';
 
 /** The context of a leader task. */
 export interface LeadershipContext {
@@ -222,11 +222,12 @@ export class LeadershipTasks {
 
   private run(task: LeadershipTask, running: Running): void {
     if (this.busy.has(task)) return;
-    const marker = newMarker();
+    const marker = newMarker('raftLeaderTask');
     this.busy.set(task, { marker, exemptions: 0 });
     const { term, controller } = running;
     const context = { signal: controller.signal, term, fencingToken: term, holdsLease: () => this.holdsLease(term) };
-    runMarked(marker, () => task(context))
+    const call = marked(marker, task);
+    call(context)
       .catch((error: unknown) => this.failed(error, running))
       .finally(() => {
         this.busy.delete(task);

@@ -1,21 +1,19 @@
 /**
- * Finds out which leader task is calling the node, from V8's stack trace, which includes the async functions that await
+ * Finds out which callback of the application is making a call, from V8's stack trace, which includes the async functions that await
  * the current one. `AsyncLocalStorage` could tell too, but before Node 24 it slows down every promise of the process.
  */
 
-let markers = 0;
+import { randomUUID } from 'node:crypto';
 
-/** Returns a function name that is unique in this process. */
-export function newMarker(): string {
-  return `raftLeaderTask${++markers}`;
+/** Returns a function name that is unique in this process, even among several copies of this package. */
+export function newMarker(prefix: string): string {
+  return `${prefix}${randomUUID().slice(0, 8)}`;
 }
 
-/** Calls and awaits `work` in a function with the name `marker`. */
-export function runMarked(marker: string, work: () => Promise<void>): Promise<void> {
-  const marked = async (): Promise<void> => {
-    await work();
-  };
-  return Object.defineProperty(marked, 'name', { value: marker })();
+/** Wraps `work` in a function with the name `marker`, which awaits it. */
+export function marked<A, R>(marker: string, work: (argument: A) => R): (argument: A) => Promise<Awaited<R>> {
+  const wrapper = async (argument: A): Promise<Awaited<R>> => await work(argument);
+  return Object.defineProperty(wrapper, 'name', { value: marker });
 }
 
 /** The names of the functions that call or await the current one. A callback of a timer or an event starts a new stack. */
