@@ -11,6 +11,7 @@ import { lastOf } from './observables.js';
 type Wrapper = ReturnType<DiscoveryService['getProviders']>[number];
 
 const isSingleton = (wrapper: Wrapper): boolean => wrapper.isDependencyTreeStatic() && !wrapper.isTransient;
+const prototypeOf = (instance: unknown): object | null => Object.getPrototypeOf(Object(instance));
 
 /** Starts the decorated methods with the application, and stops them and the member with it. */
 export class Lifecycle {
@@ -80,19 +81,43 @@ export class Lifecycle {
 
   /**
    * Throws for the handlers of factory providers that are not singletons. Nest does not know what such a factory will return,
-   * so only a token that is a class reveals them.
+   * so only a token that is a class, or an instance, reveals them. An instance that is made after the start logs the error.
    */
   #checkFactories(singletons: ReadonlySet<object>): void {
     const handled = [...singletons].flatMap((instance) => handlersOf(Object.getPrototypeOf(instance)));
+    const errorFor = (prototype: object | null | undefined): RaftError | undefined => {
+      const idle = handlersOf(prototype).find(
+        ({ kind, description }) =>
+          this.#connection.handlers[kind] && !handled.some((one) => one.description === description),
+      );
+      if (idle === undefined) return undefined;
+      const message = `${prototype?.constructor.name} never handles the ${idle.description}, because its provider is not a singleton`;
+      return new RaftError('RAFT_INVALID_CONFIG', `${message}. Give it and its dependencies the default scope`);
+    };
     for (const wrapper of this.#wrappers()) {
+      if (!wrapper.isFactory || isSingleton(wrapper)) continue;
       const { token } = wrapper;
-      if (!wrapper.isFactory || isSingleton(wrapper) || typeof token !== 'function') continue;
-      for (const { kind, description } of handlersOf(token.prototype)) {
-        if (!this.#connection.handlers[kind] || handled.some((one) => one.description === description)) continue;
-        const message = `${token.name} never handles the ${description}, because its provider is not a singleton`;
-        throw new RaftError('RAFT_INVALID_CONFIG', `${message}. Give it and its dependencies the default scope`);
+      const made = wrapper.getStaticTransientInstances().map((host) => prototypeOf(host?.instance));
+      for (const prototype of typeof token === 'function' ? [token.prototype, ...made] : made) {
+        const error = errorFor(prototype);
+        if (error !== undefined) throw error;
       }
+      this.#watchFactory(wrapper, errorFor);
     }
+  }
+
+  /** Logs the first error that an instance of the factory gives. Nest has no hook for an instance of a request. */
+  #watchFactory(wrapper: Wrapper, errorFor: (prototype: object | null) => RaftError | undefined): void {
+    const factory = wrapper.metatype as (...dependencies: unknown[]) => unknown;
+    wrapper.metatype = async (...dependencies: unknown[]): Promise<unknown> => {
+      const instance = await factory(...dependencies);
+      const error = errorFor(prototypeOf(instance));
+      if (error !== undefined && wrapper.metatype !== factory) {
+        wrapper.metatype = factory;
+        this.#logger.error(error.message);
+      }
+      return instance;
+    };
   }
 
   /** Throws for a handler on a class that has an instance per request, because nothing would ever call it. */

@@ -207,6 +207,27 @@ it('fails to start if a handler would never run because its factory provider is 
   expect(await refusalWith({ scope }, [], { cron: false })).toEqual(["Reports never handles the queue 'q'"]);
   expect(await refusalWith({ scope }, [{ provide: 'singleton', useFactory }])).toEqual([]);
   expect(await refusalWith({})).toEqual([]);
+  const user = { provide: 'user', inject: ['reports'], useFactory: () => 'ann' };
+  expect(await refusalWith({ provide: 'reports', scope: Scope.TRANSIENT }, [user])).toEqual(ofCron);
+});
+
+it("logs once that a handler never runs if only a request's instance reveals it", async () => {
+  const cluster = await testCluster();
+  class Reports {
+    run() {}
+  }
+  decorate(Reports, 'run', RaftWorker('q'));
+  const providers = [
+    { provide: 'reports', scope: Scope.REQUEST, useFactory: async () => new Reports() },
+    { provide: 'user', scope: Scope.REQUEST, useFactory: () => 'ann' },
+  ];
+  const logger = { log() {}, warn() {}, error: vi.fn() };
+  const app = await start({ kv: cluster.kv }, { providers }, logger);
+  const made = await Promise.all(['user', 'reports', 'reports'].map((token) => app.resolve(token)));
+  expect(made).toEqual(['ann', expect.any(Reports), expect.any(Reports)]);
+  expect(logger.error.mock.calls.map(([message]) => message)).toEqual([
+    expect.stringMatching(/^Reports never handles the queue 'q'.*default scope/),
+  ]);
 });
 
 it('runs handlers only between the last bootstrap hook and the first destroy hook', async () => {
