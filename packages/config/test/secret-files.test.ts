@@ -306,12 +306,18 @@ describe('a running node', () => {
     },
   );
 
-  it("lets an application's check named config-reload replace its own", async () => {
+  it("reports the worse of its own check and an application's check named config-reload", async () => {
     const { node, file, check } = await running({ isWatched: false });
-    node.addHealthCheck('config-reload', () => ({ level: 'healthy', message: 'mine' }));
+    let level: 'healthy' | 'unhealthy' = 'healthy';
+    const remove = node.addHealthCheck('config-reload', () => ({ level, message: 'mine' }));
+    expect(await check()).toMatchObject({ level, message: 'mine' });
     replace(file, 'node_id: [');
     await expect(node.reload()).rejects.toThrow();
-    expect(await check()).toMatchObject({ message: 'mine' });
+    expect(await check()).toMatchObject({ level: 'degraded' });
+    level = 'unhealthy';
+    expect(await check()).toMatchObject({ level, message: 'mine' });
+    remove();
+    expect(await check()).toMatchObject({ level: 'degraded' });
   });
 
   it('logs a rejected change once if the application has wrapped reload', async () => {

@@ -2,6 +2,8 @@ import { plainCopy, releaseAll, stoppedDuringStart } from '@raft/base/helpers';
 import {
   type ApplyOptions,
   type ApplyResult,
+  type HealthFinding,
+  type HealthProbe,
   type Logger,
   type OptionChanges,
   RaftNode,
@@ -45,6 +47,8 @@ export class ConfiguredNode<
   readonly #companions: readonly Companion[];
   readonly #observation: Observation;
   readonly #reloader: Reloader;
+  /** The application's check that has the name of the built-in one. */
+  #namesake: HealthProbe | undefined;
   #starting: Promise<void> | undefined;
   #companionsStarted: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
@@ -67,7 +71,7 @@ export class ConfiguredNode<
       checkHealthSoon: () => this.checkHealthSoon(healthCheckName),
     };
     this.#reloader = new Reloader(reloaded, loaded);
-    this.addHealthCheck(healthCheckName, () => this.#reloader.finding());
+    super.addHealthCheck(healthCheckName, (options) => this.#checkReload(options));
   }
 
   /** A copy of the effective configuration. `describeConfig` formats it for display. */
@@ -90,6 +94,24 @@ export class ConfiguredNode<
   async metricsOnDemand(accept?: string): Promise<MetricsPage | undefined> {
     if (!this.#reloader.config.admin_api.enabled) await this.#observation.startMetrics(this);
     return this.metrics(accept);
+  }
+
+  /** A check named `config-reload` cannot hide a rejected change, because a token that the change removes is still valid. */
+  override addHealthCheck(name: string, probe: HealthProbe): () => void {
+    if (name !== healthCheckName || typeof probe !== 'function') return super.addHealthCheck(name, probe);
+    this.#namesake = probe;
+    return () => {
+      if (this.#namesake === probe) this.#namesake = undefined;
+    };
+  }
+
+  async #checkReload(options: Parameters<HealthProbe>[0]): Promise<HealthFinding | null> {
+    if (this.#namesake === undefined) return this.#reloader.finding();
+    const own = await this.#namesake(options);
+    const builtIn = this.#reloader.finding();
+    // A check in JavaScript may fail with `healthy: false`.
+    const isFailing = own?.level === 'unhealthy' || Object(own).healthy === false;
+    return builtIn?.level === 'degraded' && !isFailing ? builtIn : own;
   }
 
   override start(): Promise<void> {
