@@ -1,7 +1,7 @@
 import { discoveryConformance } from '@raft/testing/discovery';
 import { storageConformance, storageKillTest } from '@raft/testing/storage';
 import { transportConformance } from '@raft/testing/transport';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { collect } from './audit/collect.js';
 
 const unused = (): never => expect.unreachable();
@@ -16,7 +16,26 @@ describe('a kit lists what it leaves out, and how to turn it on', () => {
     const subject = { ...part, capabilities: { child: unused, tornWrites: unused } };
     collect((runner) => storageKillTest(subject, {}, runner));
     expect(leftOut(storageConformance, subject)).not.toMatch(/kills|torn|between processes/);
-    expect(leftOut(storageConformance, subject)).toMatch(/syncs.*lost writes/s);
+    const groups = [];
+    const { skipped } = collect(({ it }) =>
+      storageConformance(subject, { it, describe: (_, define) => groups.push(define) }),
+    );
+    // As Vitest does, once the whole file has run.
+    for (const define of groups) define();
+    expect(skipped.join('\n')).toMatch(/^syncs.*lost writes/s);
+  });
+
+  it('for a store whose kill test comes later, under a runner that defines groups at once', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const subject = { ...part, capabilities: { child: unused } };
+    const { tests, skipped } = collect((runner) => {
+      storageConformance(subject, runner);
+      storageKillTest(subject, {}, runner);
+    });
+    expect(skipped.join('\n')).toMatch(/^torn.*lost writes/s);
+    await tests.get('a process warning names any further check that is left out')();
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/syncs to disk.*storageSyncTest/)]]);
   });
 
   it('for a store that may be on a server', () => {
