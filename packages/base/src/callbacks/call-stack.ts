@@ -3,11 +3,13 @@
  * the current one. `AsyncLocalStorage` could tell too, but before Node 24 it slows down every promise of the process.
  */
 
-import { randomUUID } from 'node:crypto';
+import { shared } from '../versions/shared.js';
 
-/** Returns a function name that is unique in this process, even among several copies of this package. */
+const markers = shared('stackMarkers', { count: 0 });
+
+/** Returns a function name that is unique in this process. */
 export function newMarker(prefix: string): string {
-  return `${prefix}${randomUUID().slice(0, 8)}`;
+  return `${prefix}${++markers.count}`;
 }
 
 /** Wraps `work` in a function with the name `marker`, which awaits it. */
