@@ -1,4 +1,4 @@
-/** The contracts, errors and types that all `@raft` packages share. `@raft/core` exports them too. */
+/** The contracts, errors and types that all `@raft` packages share. */
 
 export type { AddNodeOptions, MembershipOptions, ReachOptions, ReadLogOptions } from './api/admin-options.js';
 export type {
