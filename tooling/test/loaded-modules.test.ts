@@ -21,14 +21,14 @@ const libraryOf = (file: string) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(
 const ownPackageOf = (file: string) => /.*packages\/([^/]+)\/dist/.exec(file)?.[1];
 const namesIn = (files: string[], nameOf) => [...new Set(files.flatMap((file) => nameOf(file) ?? []))].sort();
 
-test.each(['core', 'kv', 'coordination'])('@raft/%s loads a few files, and no other package', (name) => {
+test.each(['base', 'core', 'kv', 'coordination'])('@raft/%s loads a few files, and no other package', (name) => {
   expect(namesIn(loaded[name], libraryOf)).toEqual([]);
   expect(namesIn(loaded[name], ownPackageOf)).toEqual([name]);
   expect(loaded[name].length).toBeLessThan(10);
 });
 
 test('a member without a configuration file, a log line or an admin API loads only its transport and its store', () => {
-  const own = ['config', 'core', 'resilience', 'storage-sqlite', 'transport-grpc', 'wire'];
+  const own = ['base', 'config', 'core', 'resilience', 'storage-sqlite', 'transport-grpc', 'wire'];
   expect(namesIn(loaded.member, ownPackageOf)).toEqual(own);
   expect(loaded.member.filter(ownPackageOf).length).toBeLessThan(25);
   const ofTransport = /^(@grpc\/grpc-js|@js-sdsl\/ordered-map|protobufjs|long)$/;
@@ -53,7 +53,7 @@ test('`raft --version` loads a few files, and no other package', async () => {
 test("`raft status` loads no other command, no server, and no configuration's schema", async () => {
   const files = await loadedByCommand('--timeout', '100ms', '-e', `127.0.0.1:${await freePorts(1)}`, 'status');
   expect(namesIn(files, libraryOf)).toEqual(['commander']);
-  expect(namesIn(files, ownPackageOf)).toEqual(['admin-http', 'cli', 'config', 'core', 'middleware', 'wire']);
+  expect(namesIn(files, ownPackageOf)).toEqual(['admin-http', 'base', 'cli', 'config', 'core', 'middleware']);
   expect(
     files.filter((file) => /(admin-http|config)\/dist\/(index|shared-describe|shared-routes)|commands\/kv/.test(file)),
   ).toEqual([]);
