@@ -21,8 +21,8 @@ export function printedLines(name, pageName = pageOfInstall(name), mark = 'insta
 /** What "Installing tarballs by hand" says in words: the tarballs in place of the printed ones, and pnpm's install scripts. */
 const tarballSets = {
   map: { names: undefined, builds: ['protobufjs'] },
-  minimal: { names: ['core-*', 'transport-tcp-*', 'storage-sqlite-*'], builds: [] },
-  cli: { names: ['core-*', 'cli-*'], builds: ['protobufjs', 'classic-level'] },
+  minimal: { names: ['base-*', 'core-*', 'transport-tcp-*', 'storage-sqlite-*'], builds: [] },
+  cli: { names: ['base-*', 'core-*', 'cli-*'], builds: ['protobufjs', 'classic-level'] },
   all: { names: ['*'], builds: ['protobufjs', 'classic-level', 'lmdb', 'msgpackr-extract'] },
 };
 

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { Program } from '../../processes/program.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
+import { printedLines } from './manual.mjs';
 
 /** Long enough to compile a SQLite driver. */
 const commandTimeoutMs = 600_000;
@@ -27,6 +28,7 @@ export class Project {
    */
   constructor(site, name, node) {
     this.node = node;
+    this.registry = site.registry;
     this.folder = join(site.folder, `${name}-${node.major}`);
     mkdirSync(this.folder);
     this.write('package.json', '{ "name": "app", "private": true }\n');
@@ -36,12 +38,40 @@ export class Project {
     const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.startsWith(root));
     // A driver compiles against this Node's own headers, without a download.
     const prefix = join(dirname(node.file), '..');
+    /** @type {Record<string, string | undefined>} */
     this.env = {
       ...Object.fromEntries(Object.entries(process.env).filter(([key]) => !fromNpmRun.test(key))),
       PATH: [site.tools, dirname(node.file), ...path].join(delimiter),
       NO_COLOR: '1',
       ...(existsSync(join(prefix, 'include/node/node.h')) && { npm_config_nodedir: prefix }),
     };
+  }
+
+  /** Gives the project a lockfile of this package manager, which takes new versions at once. @param {string} manager */
+  async prepareFor(manager) {
+    if (manager === 'pnpm') this.write('pnpm-workspace.yaml', 'minimumReleaseAge: 0\n');
+    if (manager === 'yarn') {
+      const settings = {
+        npmRegistryServer: (await this.run('npm config get registry --loglevel=silent')).trim(),
+        npmScopes: { raft: { npmRegistryServer: this.registry } },
+        unsafeHttpWhitelist: ['127.0.0.1'],
+        npmMinimalAgeGate: 0,
+        pnpEnableEsmLoader: true,
+        enableTelemetry: false,
+        enableImmutableInstalls: false,
+        globalFolder: join(this.folder, '.yarn/global'),
+      };
+      this.write('.yarnrc.yml', JSON.stringify(settings));
+      this.write('yarn.lock', '');
+    }
+    await this.run(`${manager} install`);
+  }
+
+  /** Installs tarballs with the printed line. @param {string} names */
+  async pack(names, checkout = root) {
+    const line = printedLines('project').replace(/\/path\/to\/project.*/, `"${this.folder}" ${names}`);
+    // The checkout's drivers are built for this Node.
+    await this.run(`PATH="${dirname(process.execPath)}:$PATH" ${line}`, checkout);
   }
 
   /**
@@ -67,7 +97,14 @@ export class Project {
    * @param {string} [cwd]
    */
   start(lines, cwd = this.folder) {
-    return new Program('sh', ['-ec', lines], { cwd, env: this.env, detached: true });
+    // What `yarn node` sets, without a process in between that would get the signals.
+    const needsResolver = /^(exec )?node /.test(lines) && existsSync(join(cwd, '.pnp.cjs'));
+    const resolver = { NODE_OPTIONS: `--require ${cwd}/.pnp.cjs --experimental-loader ${cwd}/.pnp.loader.mjs` };
+    return new Program('sh', ['-ec', lines], {
+      cwd,
+      env: { ...this.env, ...(needsResolver && resolver) },
+      detached: true,
+    });
   }
 
   /**

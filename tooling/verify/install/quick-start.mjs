@@ -2,6 +2,7 @@ import { match } from 'node:assert/strict';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freeBaseFor } from '@raft/cli/launcher';
+import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
 import { layout } from './getting-started.mjs';
 import { printedProgram } from './manual.mjs';
@@ -11,6 +12,14 @@ import { printedProgram } from './manual.mjs';
 
 const ids = ['a', 'b', 'c'];
 const maxLines = 10;
+
+/** Runs the README's program with the engine, TCP and SQLite, and then the others. @param {Project} project */
+export async function runAllOfReadme(project) {
+  rmSync(join(project.folder, 'nodes'), { recursive: true, force: true });
+  project.writeProgram('total.mjs', printedProgram('total.mjs').replace('7001 + i', `[${await freePorts(3)}][i]`));
+  match(await project.run('node total.mjs && node total.mjs'), /^42$.*^84$/ms);
+  await runQuickStart(project);
+}
 
 /**
  * Runs the README's two programs with `joinCluster`. The cron job must outlast a rolling

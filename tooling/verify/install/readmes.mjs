@@ -77,7 +77,8 @@ async function withService(name, variable) {
 export async function runReadme({ site, node, manager }, source) {
   const readme = readmeOf(source);
   const project = new Project(site, `readme-${source.folder}-${manager}`, node);
-  const specs = readme.names
+  // A registry would bring base as a dependency.
+  const specs = [...new Set(['@raft/base', ...readme.names])]
     .filter((name) => !name.startsWith('better-sqlite3'))
     .map((name) => {
       const own = packages.get(name);

@@ -1,15 +1,20 @@
+import { match } from 'node:assert/strict';
 import { cpSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
+import { builtCheckout } from '../../compat/checkout.mjs';
+import { lastRelease } from '../../compat/releases.mjs';
 import { packages } from '../../scripts/lib/packages.mjs';
-import { forTarball, tarballName } from '../../scripts/lib/tarballs.mjs';
+import { withPeers } from '../../scripts/lib/project-install.mjs';
+import { tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { checkBundles, programText } from './bundles.mjs';
+import { checkContents } from './contents.mjs';
 import { runFailover } from './failover.mjs';
 import { runGettingStarted } from './getting-started.mjs';
 import { runLoaders } from './loaders.mjs';
-import { printedLines, tarballLine } from './manual.mjs';
+import { printedLines, printedProgram, tarballLine } from './manual.mjs';
 import { Project } from './project.mjs';
-import { runQuickStart } from './quick-start.mjs';
+import { runAllOfReadme, runQuickStart } from './quick-start.mjs';
 import { runServer } from './server.mjs';
 import { nodeOf } from './site.mjs';
 import { runTestingExamples } from './test-runners.mjs';
@@ -67,11 +72,27 @@ export async function serverSet(route) {
 export async function mapSet(route) {
   const project = new Project(route.site, `map with spaces-${route.manager}`, route.node);
   await project.run(`${route.manager} install`);
-  // The checkout's drivers are built for this Node.
-  const line = printedLines('project').replace('/path/to/project', `"${project.folder}"`);
-  await project.run(`PATH="${dirname(process.execPath)}:$PATH" ${line}`, root);
+  await project.pack('node coordination');
+  checkContents(project);
   if (route.node.major === 20) linkDriver(project);
   await runQuickStart(project);
+}
+
+/**
+ * A project with the tarballs of the last release, updated as docs/guides/upgrading.md says. It continues its data.
+ * @param {Route} route
+ */
+export async function updatedSet({ site, node, manager }) {
+  const project = new Project(site, `updated-${manager}`, node);
+  await project.prepareFor(manager);
+  await project.pack('transport-tcp storage-sqlite node coordination', await builtCheckout(lastRelease(), () => {}));
+  project.writeProgram('count.mjs', printedProgram('count.mjs'));
+  await project.run('node count.mjs');
+  await project.pack('base');
+  await project.run(`rm -r node_modules && ${manager === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile'}`);
+  checkContents(project);
+  match(await project.run('node count.mjs'), /^2$/m);
+  await runAllOfReadme(project);
 }
 
 /**
@@ -110,8 +131,8 @@ export async function allTarballs(route) {
   cpSync(built.folder, project.folder, { recursive: true });
   rmSync(built.folder, { recursive: true });
   await project.run(route.manager === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile');
+  checkContents(project);
   await checkEverything(project, route.manager);
-  await runQuickStart(project);
 }
 
 /**
@@ -136,16 +157,13 @@ export async function gitUrl({ site, node, manager }, name = `git-${manager}`) {
 }
 
 /**
- * One package with nothing but the core and its required peers.
+ * One package with nothing but its required peers.
  * @param {Route} route
  * @param {import('../../scripts/lib/packages.mjs').Package} source
  */
 export async function alone({ site, node, manager }, source) {
   const project = new Project(site, `alone-${source.folder}-${manager}`, node);
-  const { peerDependencies, peerDependenciesMeta } = forTarball(source.manifest);
-  const isPeer = (/** @type {string} */ name) => name in peerDependencies && !peerDependenciesMeta[name]?.optional;
-  const tarballs = [...packages.values()].filter((one) => one === source || isPeer(one.manifest.name));
-  const files = tarballs.map((one) => join(site.vendor, tarballName(one)));
+  const files = withPeers([source.folder]).map((one) => join(site.vendor, tarballName(one)));
   await project.run(`${add(manager)} --ignore-scripts ${files.join(' ')} @types/node@${node.major}`);
   await checkImportsAndTypes(project, entryPoints(source));
   // These stores promise to need no compiler, so they must open although no install script has run.
@@ -186,6 +204,7 @@ async function checkEverything(project, manager) {
   if (drivers.length > 0) throw new Error(`${drivers.join(' and ')} came without being asked for`);
   if (project.node.major === 20) linkDriver(project);
   await runGettingStarted(project);
+  await runAllOfReadme(project);
   project.writeProgram('types.mts', programText('types.mts'));
   await checkImportsAndTypes(project, [...packages.values()].flatMap(entryPoints), ['types.mts', 'node.mts']);
   // pnpm does not put the external native modules where a bundle finds them, unless they are installed by name.

@@ -12,6 +12,8 @@ import { Project } from './project.mjs';
 /** @typedef {import('./project.mjs').NodeBinary} NodeBinary */
 /** @typedef {Awaited<ReturnType<typeof openSite>>} OpenSite */
 
+export const yarn = '@yarnpkg/cli-dist@4';
+
 /** Shell lines that commit all changes. */
 export const commit =
   'git add -A && git -c user.name=verify -c user.email=verify@localhost -c commit.gpgsign=false commit --allow-empty -qm snapshot';

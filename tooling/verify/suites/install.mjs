@@ -19,16 +19,19 @@ import {
   otherRuntimes,
   serverSet,
   testRunners,
+  updatedSet,
 } from '../install/routes.mjs';
-import { nodeOf, openSite, thisNode } from '../install/site.mjs';
+import { nodeOf, openSite, thisNode, yarn } from '../install/site.mjs';
+import { adminSet, clientSet } from '../install/small-sets.mjs';
+import { yarnRefusals } from '../install/yarn.mjs';
 
 const oldest = 20;
 const lts = 24;
 
 /** @typedef {import('../install/routes.mjs').Route} Route */
-/** @typedef {{ name: string, major: number, manager: Route['manager'], check: (route: Route) => Promise<void> }} Check */
+/** @typedef {{ name: string, major: number, manager: string, check: (route: Route) => Promise<unknown> }} Check */
 
-/** @type {(what: string, check: Check['check'], manager: Route['manager'], major: number) => Check} */
+/** @type {(what: string, check: Check['check'], manager: string, major: number) => Check} */
 const checkOf = (what, check, manager, major) => ({ name: `${what} ${manager} node-${major}`, check, manager, major });
 
 // From git, npm takes several times as long as pnpm: it resolves the build tools without a lockfile.
@@ -59,6 +62,10 @@ const all = [
   ...[...packages.values()]
     .filter((source) => readmeOf(source).program !== undefined)
     .map((source) => checkOf(`readme ${source.folder}`, (route) => runReadme(route, source), 'pnpm', oldest)),
+  ...['npm', 'pnpm', 'yarn'].map((manager) => checkOf('client', clientSet, manager, lts)),
+  ...['npm', 'pnpm'].map((manager) => checkOf('update', updatedSet, manager, lts)),
+  checkOf('admin', adminSet, 'npm', lts),
+  checkOf('refusals', yarnRefusals, 'yarn', lts),
   checkOf('git npm-12', gitUrlWithNpm12, 'npm', lts),
   checkOf('runtimes', otherRuntimes, 'npm', lts),
 ];
@@ -71,14 +78,14 @@ export async function run({ args, log }) {
     return { passed: false, error: `no check matches "${args.join(' ')}"`, checks: all.map(({ name }) => name) };
   }
   const runtimes = checks.some(({ check }) => check === otherRuntimes) ? ['bun@1', 'deno@2'] : [];
-  const site = await openSite(['esbuild@0.28', 'tsx@4', ...runtimes]);
+  const site = await openSite(['esbuild@0.28', 'tsx@4', yarn, ...runtimes]);
   /** @type {string[]} */
   const failed = [];
   const runCheck = async (/** @type {Check} */ { name, major, manager, check }) => {
     const started = performance.now();
     try {
-      await check({ site, manager, node: await nodeOf(major) });
-      log(`ok     ${name} (${Math.round((performance.now() - started) / 1_000)} s)`);
+      const figures = await check(/** @type {Route} */ ({ site, manager, node: await nodeOf(major) }));
+      log(`ok     ${name} (${Math.round((performance.now() - started) / 1_000)} s) ${figures ?? ''}`);
     } catch (error) {
       failed.push(name);
       log(`FAILED ${name}\n${error instanceof Error ? error.message : String(error)}`);

@@ -13,10 +13,12 @@ import { lastRelease } from '../../compat/releases.mjs';
 import { freePorts } from '../../processes/ports.mjs';
 import { packages } from '../../scripts/lib/packages.mjs';
 import { serveRecords, startService } from '../../services/index.mjs';
+import { checkContents } from '../install/contents.mjs';
 import { Project } from '../install/project.mjs';
-import { runQuickStart } from '../install/quick-start.mjs';
+import { runAllOfReadme, runQuickStart } from '../install/quick-start.mjs';
 import { linkDriver } from '../install/routes.mjs';
-import { commit, openSite, thisNode } from '../install/site.mjs';
+import { commit, nodeOf, openSite, thisNode, yarn } from '../install/site.mjs';
+import { runClient } from '../install/small-sets.mjs';
 import { checkLowestVersions } from '../upgrade/lowest-versions.mjs';
 import { checkUpdates, installProjects } from '../upgrade/registry-updates.mjs';
 
@@ -31,7 +33,7 @@ export async function run({ args, log }) {
   const released = await builtCheckout(args[0] ?? lastRelease(), log);
   await checkLowestVersions(released);
   const [port] = await freePorts(1);
-  const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };
+  const site = { ...(await openSite([verdaccio, 'tsx@4', yarn])), registry: `http://127.0.0.1:${port}/` };
   const owner = new Project(site, 'owner', thisNode);
   const registry = await startRegistry(owner, site);
   return check(owner, site, released, log).finally(() => registry.kill());
@@ -46,12 +48,13 @@ async function check(owner, site, released, log) {
     const [, folder = '', version] = one.split(/(?<=.)[/@]/);
     ok(readFileSync(join(site.repository, 'packages', folder, 'CHANGELOG.md'), 'utf8').includes(`## ${version}`), one);
   }
-  if (first.some((one) => /^@raft\/kv@.*\.0$/.test(one))) await checkUpdates(site, earlier, log);
+  if (first.some((one) => /^@raft\/core@.*\.0$/.test(one))) await checkUpdates(site, earlier, log);
   log(`published ${first.join(' ')}`);
   const user = await runsQuickStart(site, '@raft');
-  log("the README's programs run");
+  for (const manager of ['npm', 'pnpm', 'yarn']) await runsAllOfReadme(site, manager);
+  log("the README's programs run with npm, pnpm and Yarn");
 
-  await user.run('npm install @raft/discovery-dns @raft/transport-tcp');
+  await user.run('npm install @raft/discovery-dns @raft/transport-tcp @raft/adapters');
   const before = installed(user);
   appendFileSync(join(site.repository, 'packages/discovery-dns/src/index.ts'), "console.log('patched');\n");
   writeFileSync(join(site.repository, '.changeset/patch.md'), "---\n'@raft/discovery-dns': patch\n---\n\nA patch.\n");
@@ -68,23 +71,15 @@ async function check(owner, site, released, log) {
 
   const patched = installed(user);
   const current = await installProjects(site, 'current', [quickStart, [...quickStart, 'core', 'kv', 'adapters']]);
-  // The next recipes do not load with this core.
-  appendFileSync(join(site.repository, 'packages/core/src/internal.ts'), 'export const next = 1;\n');
-  appendFileSync(
-    join(site.repository, 'packages/coordination/src/index.ts'),
-    "export { next } from '@raft/core/internal';\n",
-  );
+  // The next assembly does not load with this core.
+  appendFileSync(join(site.repository, 'packages/core/src/index.ts'), 'export const next = 1;\n');
+  appendFileSync(join(site.repository, 'packages/node/src/index.ts'), "export { next } from '@raft/core';\n");
   writeFileSync(join(site.repository, '.changeset/minor.md'), "---\n'@raft/core': minor\n---\n\nA feature.\n");
   const minor = await release(owner, site, '@raft');
-  // The packages that use its internal exports follow the core. No store, transport or discovery does.
-  const names = minor.map((one) => one.replace(/@[\d.]+$/, ''));
-  ok(
-    ['@raft/core', '@raft/kv', '@raft/node'].every((name) => names.includes(name)),
-    minor.join(),
-  );
   deepStrictEqual(
-    names.filter((name) => /storage|transport|discovery/.test(name)),
-    [],
+    minor.map((one) => one.split(/[/@]/)[2]).sort(),
+    ['cli', 'config', 'core', 'node'],
+    'only the assemblies follow the core',
   );
   deepStrictEqual(
     minor.filter((one) => !one.endsWith('.0')),
@@ -92,7 +87,7 @@ async function check(owner, site, released, log) {
     'a patch must not bring a new core',
   );
   await checkUpdates(site, current, log);
-  await user.run('npm install --prefer-online @raft/node@latest @raft/coordination@latest');
+  await user.run('npm install --prefer-online @raft/node@latest');
   const updated = installed(user).filter((one) => !patched.includes(one));
   ok(
     updated.some((one) => one.startsWith('@raft/core@')),
@@ -106,6 +101,9 @@ async function check(owner, site, released, log) {
   if (thisNode.major === 20) linkDriver(user);
   await runQuickStart(user);
   match(await runDnsQuickStart(user), /hello/);
+  await user.run(`node --input-type=module -e "import '@raft/adapters'"`);
+  await runClient(user, join(site.repository, 'packages/cli/dist/cli.js'));
+  checkContents(user);
   log(`${minor} were published, and work with the other packages`);
 
   deepStrictEqual((await release(owner, site, '@acme')).length, packages.size);
@@ -176,6 +174,16 @@ async function runsQuickStart(site, scope) {
   if (thisNode.major === 20) linkDriver(user);
   await runQuickStart(user);
   return user;
+}
+
+/** On a Node that needs no SQLite driver, which Plug'n'Play could not take from the checkout. @param {Site} site @param {string} manager */
+async function runsAllOfReadme(site, manager) {
+  const user = new Project(site, `readme-${manager}`, await nodeOf(24));
+  await user.prepareFor(manager);
+  const names = ['core', 'transport-tcp', 'storage-sqlite', ...quickStart].map((name) => `@raft/${name}`);
+  await user.run(`${manager} add ${manager === 'pnpm' ? '--allow-build=protobufjs' : ''} ${names.join(' ')}`);
+  checkContents(user);
+  await runAllOfReadme(user);
 }
 
 /** The project's packages of ours, as `name@version`. @param {Project} user */

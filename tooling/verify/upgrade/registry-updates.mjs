@@ -2,6 +2,7 @@
 import { deepStrictEqual, ok } from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { checkContents } from '../install/contents.mjs';
 import { Project } from '../install/project.mjs';
 import { linkDriver } from '../install/routes.mjs';
 import { thisNode } from '../install/site.mjs';
@@ -16,7 +17,7 @@ const cluster = await joinCluster({ dir: 'data' });
 await withLock(cluster.kv, 'a', () => queue(cluster.kv, 'q').push(1));
 await (await queue(cluster.kv, 'q').take()).ack();
 await cluster.stop();
-console.log('map', createRequire(import.meta.resolve('@raft/node'))('@raft/kv/package.json').version);
+console.log('engine', createRequire(import.meta.resolve('@raft/node'))('@raft/core/package.json').version);
 `;
 
 /** @param {string} manager @param {string[]} names */
@@ -25,10 +26,10 @@ function add(manager, names) {
   return manager === 'npm' ? `npm install --prefer-online ${latest}` : `pnpm add --allow-build=protobufjs ${latest}`;
 }
 
-/** Resolves with the version of the map that the member has. @param {Project} project */
+/** Resolves with the version of the engine that the member has. @param {Project} project */
 async function start(project) {
   if (thisNode.major === 20 && !existsSync(join(project.folder, 'node_modules/better-sqlite3'))) linkDriver(project);
-  return /^map (.*)/m.exec(await project.run('node main.mjs'))?.[1];
+  return /^engine (.*)/m.exec(await project.run('node main.mjs'))?.[1];
 }
 
 /**
@@ -44,8 +45,7 @@ export async function installProjects(site, label, sets) {
     for (const names of sets) {
       const project = new Project(site, `${label}-${manager}-${names.length}`, thisNode);
       project.write('main.mjs', program);
-      // pnpm would wait a day before it takes a new version.
-      if (manager === 'pnpm') project.write('pnpm-workspace.yaml', 'minimumReleaseAge: 0\n');
+      await project.prepareFor(manager);
       await project.run(add(manager, names));
       projects.push({ manager, names, project });
     }
@@ -54,7 +54,7 @@ export async function installProjects(site, label, sets) {
 }
 
 /**
- * After the next minor release: a plain update keeps the map, and an update of all packages runs.
+ * After the next minor release: a plain update keeps the engine, and an update of all packages runs.
  * @param {Site} site
  * @param {Installed[]} projects
  * @param {(line: string) => void} log
@@ -73,8 +73,10 @@ export async function checkUpdates(site, projects, log) {
       await start(await updated(manager === 'npm' ? 'npm update --prefer-online' : 'pnpm update')),
       before,
     );
-    const after = await start(await updated(add(manager, names)));
-    ok(after !== before, `the map is still ${before}`);
-    log(`${manager} updates a project with ${names.join(', ')} from the map ${before} to ${after}`);
+    const latest = await updated(add(manager, names));
+    checkContents(latest);
+    const after = await start(latest);
+    ok(after !== before, `the engine is still ${before}`);
+    log(`${manager} updates a project with ${names.join(', ')} from the engine ${before} to ${after}`);
   }
 }
