@@ -2,6 +2,7 @@
 import { match, ok, rejects } from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { freePorts } from '../../processes/ports.mjs';
 import { Project } from './project.mjs';
 
 /** @param {import('./small-sets.mjs').AnyRoute} route */
@@ -21,5 +22,13 @@ export async function yarnRefusals({ site, node }) {
   await rejects(project.run(`yarn add ${site.vendor}/raft-transport-tcp-*.tgz`));
   ok(asked.includes('/@raft/wire'), `Yarn asked for ${asked}`);
   await project.run(`yarn config set approvedGitRepositories --json '["**"]'`);
-  match(await project.run(`! yarn add raft@git+file://${site.repository}`), /Unsupported workflow/);
+  // Yarn takes no git URL of a folder.
+  const [gitPort] = await freePorts(1);
+  const git = project.start(
+    `git daemon --verbose --export-all --listen=127.0.0.1 --port=${gitPort} --base-path=.`,
+    site.folder,
+  );
+  await git.prints(/Ready/);
+  const output = await project.run(`! yarn add raft@git://127.0.0.1:${gitPort}/repo`).finally(() => git.kill());
+  match(output, /Unsupported workflow/);
 }

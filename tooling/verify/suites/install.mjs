@@ -3,7 +3,7 @@
  *
  *   npm run verify -- install            every check, on Node 20 and the current LTS (from conda-forge, by micromamba)
  *   npm run verify -- install --quick    tarballs, the git URL and the server once each, on this Node
- *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
+ *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`; `git,map` means either
  */
 import { packages } from '../../scripts/lib/packages.mjs';
 import { copiedExample } from '../install/example.mjs';
@@ -72,7 +72,8 @@ const all = [
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
 export async function run({ args, log }) {
-  const matches = (/** @type {Check} */ { name }) => args.every((word) => name.split(' ').includes(word));
+  const matches = (/** @type {Check} */ { name }) =>
+    args.every((words) => words.split(',').some((word) => name.split(' ').includes(word)));
   const checks = args.join(' ') === '--quick' ? quick : all.filter(matches);
   if (checks.length === 0) {
     return { passed: false, error: `no check matches "${args.join(' ')}"`, checks: all.map(({ name }) => name) };
