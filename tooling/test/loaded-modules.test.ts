@@ -28,7 +28,7 @@ test.each(['base', 'core', 'kv', 'coordination'])('@raft/%s loads a few files, a
 });
 
 test('a member without a configuration file, a log line or an admin API loads only its transport and its store', () => {
-  const own = ['base', 'config', 'core', 'resilience', 'storage-sqlite', 'transport-grpc', 'wire'];
+  const own = ['config', 'core', 'resilience', 'storage-sqlite', 'transport-grpc', 'wire'];
   expect(namesIn(loaded.member, ownPackageOf)).toEqual(own);
   expect(loaded.member.filter(ownPackageOf).length).toBeLessThan(25);
   const ofTransport = /^(@grpc\/grpc-js|@js-sdsl\/ordered-map|protobufjs|long)$/;

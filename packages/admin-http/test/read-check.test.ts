@@ -1,5 +1,5 @@
+import type { ServedNode } from '@raft/base';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { AnyNode } from '../src/node.js';
 import { ReadCheck } from '../src/routes/read-check.js';
 
 /** A node that applies what a read needs after `lagMs`. */
@@ -15,7 +15,7 @@ function setUp() {
         setTimeout(reject, timeoutMs, new Error('behind'));
       }),
   };
-  const check = new ReadCheck(node as unknown as AnyNode);
+  const check = new ReadCheck(node as unknown as ServedNode);
   /** Probes once a second. */
   async function probe(lagMs: number, times: number): Promise<string> {
     node.lagMs = lagMs;
