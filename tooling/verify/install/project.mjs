@@ -53,7 +53,7 @@ export class Project {
     if (manager === 'yarn') {
       const settings = {
         npmRegistryServer: (await this.run('npm config get registry --loglevel=silent')).trim(),
-        npmScopes: { raft: { npmRegistryServer: this.registry } },
+        npmScopes: { raft: { npmRegistryServer: this.registry, npmMinimalAgeGate: 0 } },
         unsafeHttpWhitelist: ['127.0.0.1'],
         npmMinimalAgeGate: 0,
         pnpEnableEsmLoader: true,
