@@ -91,6 +91,8 @@ export function testClusterSecret(make) {
       [{ host: '127.0.0.1.example' }, 'set clusterSecret'],
       [{ host: '0.0.0.0', advertiseAddress: host }, 'set clusterSecret'],
       [{ clusterSecret: undefined }, 'openssl rand'],
+      [{ host: '0.0.0.0' }, 'security.md#add-a-secret'],
+      [{ clusterSecret: 'short' }, 'security.md#change-the-secret'],
       [{ tls: { credentials, mutual: false } }, 'set clusterSecret'],
       [{ tls: { credentials, skipVerify: true } }, 'a ca instead'],
       [{ tls: { credentials, skipVerify: true }, clusterSecret: after }, 'a ca instead'],

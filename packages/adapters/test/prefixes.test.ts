@@ -5,6 +5,6 @@ import { RaftSessionStore } from '../src/express-session.js';
 
 it.each([RaftSessionStore, RaftRateLimitStore])('a store refuses a prefix that begins longer ones', (Store) => {
   const { kv } = new LoneMap();
-  expect(() => new Store(kv, { prefix: 'app1' })).toThrow('ends in a separator');
+  expect(() => new Store(kv, { prefix: 'app1' })).toThrow(/ends in a separator.*starts empty/);
   expect(new Store(kv, { prefix: 'app1:' })).toBeInstanceOf(Store);
 });

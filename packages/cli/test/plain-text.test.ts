@@ -28,7 +28,9 @@ it('sends the token beyond loopback in plain text only to an endpoint with http:
   ]) {
     expect([code, notes]).toEqual([
       1,
-      expect.stringContaining(`pass --cacert, or write the endpoint as http://${exposed}`),
+      expect.stringContaining(
+        `pass --cacert, or write the endpoint as http://${exposed} if you trust the network. See docs/`,
+      ),
     ]);
   }
   expect(tokens).toEqual([]);

@@ -90,7 +90,7 @@ export function settingsOf(options: ConnectOptions): Settings {
   if (token !== undefined && exposed !== undefined) {
     const url = urlOf(exposed);
     throw invalidConfig(
-      `the token would be sent to ${new URL(url).host} in plain text: set tls, or write the endpoint as ${url} if you trust the network`,
+      `the token would be sent to ${new URL(url).host} in plain text: set tls, or write the endpoint as ${url} if you trust the network. See docs/reference/client.md#options`,
     );
   }
   if (typeof followRestores !== 'boolean') {

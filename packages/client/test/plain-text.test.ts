@@ -15,7 +15,9 @@ it.each([[token], [() => token]])(
     for (const endpoints of [exposed, [local, exposed], `http://${local},${exposed}`]) {
       await expect(connect({ endpoints, token: given })).rejects.toMatchObject({
         code: 'RAFT_INVALID_CONFIG',
-        message: expect.stringContaining(`set tls, or write the endpoint as http://${exposed}`),
+        message: expect.stringContaining(
+          `set tls, or write the endpoint as http://${exposed} if you trust the network. See docs/`,
+        ),
       });
     }
     await cluster.connect({ endpoints: `http://${exposed}`, token: given });

@@ -49,7 +49,10 @@ describe('encryption at rest', () => {
     ['admin_api.enable_auth', {}, 'admin_api.enabled to false'],
     ['etcd_api.tls.ca_file', { admin_api: noAdmin, etcd_api: { enabled: true } }, 'allow_unauthenticated'],
     ['backup.encryption_key', { admin_api: noAdmin, backup: { directory: 'backups' } }, 'openssl rand'],
-  ])('needs %s beside %j', (path, keys, step) => expectRefused(path, { security: encrypted, ...keys }, step));
+  ])('needs %s beside %j', async (path, keys, step) => {
+    for (const text of [step, 'security.md#encryption-at-rest'])
+      await expectRefused(path, { security: encrypted, ...keys }, text);
+  });
 
   it.each<Keys>([
     { admin_api: noAdmin, backup: { directory: 'backups', encryption_key: key } },

@@ -33,7 +33,12 @@ function row({ path, type, rules, required, default: standard, otherwise, live, 
   // The description of a registry's key already begins with the registries that it is for.
   const isRepeated = (/** @type {string} */ rule) =>
     about.startsWith('For `') && rule.startsWith('must be left out unless `discovery.type`');
-  const rule = rules.filter((one) => !isRepeated(one)).join('; ');
+  // The path of a page is for the reader of an error.
+  const withoutPage = (/** @type {string} */ rule) => rule.replace(/\. See docs\/\S+$/, '');
+  const rule = rules
+    .filter((one) => !isRepeated(one))
+    .map(withoutPage)
+    .join('; ');
   const cells = [`\`${name}\``, live ? `${type}, live` : type, unset, about, rule];
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }

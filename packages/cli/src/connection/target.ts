@@ -52,7 +52,7 @@ export async function targetOf(flags: TargetFlags, env: Io['env']): Promise<Targ
   const exposed = endpointUrls(schemeless, usesTls(credentials)).find(isPlainOnNetwork);
   if (credentials.token && exposed !== undefined) {
     throw invalidArgument(
-      `the token would be sent to ${new URL(exposed).host} in plain text: pass --cacert, or write the endpoint as ${exposed} if you trust the network`,
+      `the token would be sent to ${new URL(exposed).host} in plain text: pass --cacert, or write the endpoint as ${exposed} if you trust the network. See docs/reference/cli.md#endpoints-credentials-and-contexts`,
     );
   }
   return { ...credentials, endpoint, isDefault: written === undefined };

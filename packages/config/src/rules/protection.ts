@@ -3,6 +3,8 @@ import { isMasked } from '../values/secret.js';
 import { credentialRules } from './credentials.js';
 import { type Rule, usesTls } from './rule.js';
 
+const seeEncryption = 'See docs/guides/security.md#encryption-at-rest';
+
 /** Rules for encryption keys, certificates and authentication. */
 export const protectionRules: readonly Rule[] = [
   {
@@ -84,21 +86,21 @@ export const protectionRules: readonly Rule[] = [
   {
     key: 'admin_api.enable_auth',
     concernsRunningNode: true,
-    must: 'be true with `security.enable_encryption`, or every user of the machine can download the data. Otherwise set `admin_api.enabled` to false, or `admin_api.allow_unauthenticated` to true',
+    must: `be true with \`security.enable_encryption\`, or every user of the machine can download the data. Otherwise set \`admin_api.enabled\` to false, or \`admin_api.allow_unauthenticated\` to true. ${seeEncryption}`,
     holds: ({ security, admin_api: { enabled, enable_auth, allow_unauthenticated } }) =>
       !security.enable_encryption || !enabled || enable_auth || allow_unauthenticated,
   },
   {
     key: 'etcd_api.tls.ca_file',
     concernsRunningNode: true,
-    must: 'be set with `etcd_api.enabled` and `security.enable_encryption`, or every user of the machine can read the data. Otherwise set `etcd_api.allow_unauthenticated` to true',
+    must: `be set with \`etcd_api.enabled\` and \`security.enable_encryption\`, or every user of the machine can read the data. Otherwise set \`etcd_api.allow_unauthenticated\` to true. ${seeEncryption}`,
     holds: ({ security, etcd_api: { enabled, tls, allow_unauthenticated } }) =>
       !security.enable_encryption || !enabled || tls.ca_file !== undefined || allow_unauthenticated,
   },
   {
     key: 'backup.encryption_key',
     concernsRunningNode: true,
-    must: 'be set with `backup.directory` and `security.enable_encryption`, or the scheduled backups are plain text. Make a key with: openssl rand -base64 32',
+    must: `be set with \`backup.directory\` and \`security.enable_encryption\`, or the scheduled backups are plain text. Make a key with: openssl rand -base64 32. ${seeEncryption}`,
     holds: ({ backup, security }) =>
       backup.directory === undefined || !security.enable_encryption || backup.encryption_key !== undefined,
   },

@@ -8,3 +8,12 @@ export function separatorProblem(prefix: string): string | undefined {
   const [given, longer, better] = [prefix, `${prefix}2`, `${prefix}/`].map(quoted);
   return `the prefix ${given} would also cover the keys of ${longer}: end it with a separator, as in ${better}`;
 }
+
+/** The same for a namespace. A program that only added the separator would no longer find its keys. */
+export function namespaceSeparatorProblem(prefix: string): string | undefined {
+  const problem = separatorProblem(prefix);
+  return (
+    problem &&
+    `${problem}. That is another namespace, so move the keys that you have: see docs/guides/map.md#namespaces`
+  );
+}

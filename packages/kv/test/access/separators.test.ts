@@ -14,6 +14,7 @@ it.each(loose)('the namespace %s is refused, also within another', (prefix) => {
   const { kv } = new LoneMap();
   for (const outer of [kv, kv.namespace('outer/')]) {
     expect(() => outer.namespace(prefix)).toThrow(`end it with a separator, as in "${prefix}/"`);
+    expect(() => outer.namespace(prefix)).toThrow('move the keys that you have: see docs/guides/map.md#namespaces');
     for (const separator of '/:.-')
       expect(outer.namespace(prefix + separator).prefix).toBe(outer.prefix + prefix + separator);
   }

@@ -44,11 +44,13 @@ function exposures({ host, clusterSecret, tls, allowUnauthenticated }: PortSetti
   if (clusterSecret === undefined) {
     if (allowUnauthenticated || verifiesDiallers(tls)) return [];
     const choices = "set clusterSecret, or mutual tls with a ca, or host: '127.0.0.1'";
-    const rolling = 'A running cluster also needs allowUnauthenticated until all have it';
+    const rolling =
+      'A running cluster also needs allowUnauthenticated until all have it: see docs/guides/security.md#add-a-secret';
     return [`host = ${host}, where anyone could act as a member: ${choices}.\n${makeSecret}. ${rolling}`];
   }
   if (withoutLineEnds(clusterSecret).length >= minSecretLength) return [];
-  const rolling = 'A running cluster also needs the old one in previousClusterSecrets until all have it';
+  const rolling =
+    'A running cluster also needs the old one in previousClusterSecrets until all have it: see docs/guides/security.md#change-the-secret';
   return [`a clusterSecret of fewer than ${minSecretLength} characters on host = ${host}.\n${makeSecret}. ${rolling}`];
 }
 
