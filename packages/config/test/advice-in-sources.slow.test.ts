@@ -31,7 +31,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/apply/instance-guard.ts': ['restore()'],
   'base/src/machines/machine-values.ts': ['validate()', 'onWake()'],
   'core/src/node/monitoring/quota.ts': ['quotaUsage()'],
-  'base/src/machines/machine-methods.ts': [
+  'core/src/node/config/machine-problems.ts': [
     'nextWakeTime',
     'onWake',
     'persistThrough',

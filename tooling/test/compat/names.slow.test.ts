@@ -12,8 +12,9 @@ describe.each(releasesWith('names.json'))('a script written against release %s',
   const released = readPinned(release, 'names.json') as Record<string, string[]>;
 
   test('finds every command, flag, route, configuration key, error code, event and metric', () => {
-    // No page for users named this entry point.
-    const removed = release === '0.13.0' ? ['entryPoints: @raft/testing/simulator'] : [];
+    // Of these, a page for users named only `core/extensions`. The changelog says where its helpers are.
+    const gone = ['core/extensions', 'core/internal', 'testing/simulator', 'wire/client'];
+    const removed = release === '0.13.0' ? gone.map((name) => `entryPoints: @raft/${name}`) : [];
     expect(missingNames(released, current)).toEqual(removed);
   });
 
