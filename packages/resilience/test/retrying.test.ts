@@ -135,3 +135,17 @@ it('takes false for no onRetry', async () => {
   vi.useRealTimers();
   expect(await retrying(flaky(1), { onRetry: false, retryDelayMs: 1 })).toBe('answer');
 });
+
+it.each([
+  ['at once', (callback) => callback()],
+  ['in a microtask', (callback) => queueMicrotask(callback)],
+])('skips its delays if a test has stubbed setTimeout to call back %s', async (_, stub) => {
+  const timers = vi.spyOn(globalThis, 'setTimeout');
+  // A pause that sets its timer again must fail the test, and not spin.
+  timers.mockImplementation((callback) => void (timers.mock.calls.length < 100 && stub(callback)));
+  try {
+    expect(await retrying(flaky(2), { retryDelayMs: 4_000, random: () => 0.9 })).toBe('answer');
+  } finally {
+    timers.mockRestore();
+  }
+});

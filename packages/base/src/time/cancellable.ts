@@ -1,7 +1,5 @@
 import { onAbort } from '../callbacks/on-abort.js';
-
-/** Node fires a longer timer at once, so a timeout above these 24 days counts as none. */
-const longestTimerMs = 2 ** 31 - 1;
+import { longestDelayMs } from './system-clock.js';
 
 /**
  * Runs `work`, and rejects with `late()` at the timeout or with the reason of the caller's signal, even if `work` never
@@ -21,7 +19,8 @@ export async function cancellable<T>(
     own.signal.addEventListener('abort', () => reject(own.signal.reason), { once: true });
   });
   const stopListening = onAbort(signal, (reason) => own.abort(reason));
-  const timer = timeoutMs <= longestTimerMs ? setTimeout(() => own.abort(late()), timeoutMs) : undefined;
+  // Node fires a longer timer at once, so a timeout above 24 days counts as none.
+  const timer = timeoutMs <= longestDelayMs ? setTimeout(() => own.abort(late()), timeoutMs) : undefined;
   try {
     return await Promise.race([work(own.signal), abandoned]);
   } finally {
