@@ -189,3 +189,11 @@ it.each([false, null])('takes %j for a callback that is left out', async (value)
   const responses = [api.get('/metrics'), api.get('/config'), api.post('/config/reload'), api.post('/config/check')];
   expect((await Promise.all(responses)).map(({ status }) => status)).toEqual([404, 404, 404, 404]);
 });
+
+it('serves a read-only wrapper of a node', async () => {
+  const node = newNode();
+  const server = adminServer(new Proxy(node, { set: () => false }), { port: 0 });
+  onTestFinished(() => server.stop());
+  await server.start();
+  expect(node.adminServerPort).toBe(Number(new URL(server.url).port));
+});
