@@ -151,8 +151,8 @@ export interface QueueWorker extends WorkerSettings, AsyncDisposable {
   setConcurrency(concurrency: number): void;
   /**
    * Takes no more jobs, and waits until the running ones are acknowledged. After `timeoutMs` (default 30 000) it aborts
-   * their signals, stops extending their claims, and resolves. If a handler of this worker awaits the call, it resolves
-   * at once, and the stop continues in the background.
+   * their signals, stops extending their claims, and resolves. If a handler of this worker awaits the call, it waits
+   * only for the other handlers, and the stop continues in the background.
    */
   stop(options?: { readonly timeoutMs?: number }): Promise<void>;
 }

@@ -147,6 +147,23 @@ it.each([
   expect(await one.jobs.counts()).toMatchObject({ active: 0, waiting: 1 });
 });
 
+it.each([
+  ['end', 1_000, ['2 ended', '3 ended', 'stopped']],
+  ['outlast its timeout', 250, ['2 ended', 'stopped', '3 ended']],
+])('a handler that awaits the stop of its worker waits until the other handlers %s', async (_, timeoutMs, expected) => {
+  await using one = await alone();
+  await one.jobs.pushMany([1, 2, 3]);
+  const seen = [];
+  const handler = async ({ value }) => {
+    await new Promise((resolve) => one.kv.clock.setTimer(resolve, value * 150));
+    if (value === 1) await worker.stop({ timeoutMs });
+    seen.push(value === 1 ? 'stopped' : `${value} ended`);
+  };
+  const worker = one.jobs.work(handler, { concurrency: 3, ...quiet });
+  await after(800);
+  expect(seen).toEqual(expected);
+});
+
 it("a stop waits for the jobs if their handler only starts it, or if another worker's handler awaits it", async () => {
   await using one = await alone();
   const seen = [];
