@@ -195,8 +195,6 @@ function ownProperty(holder: Holder, name: string | number): Holder {
 /**
  * The attachment behind a property of a command, as it is in the log: text, or one character per byte for the form `base64`.
  * Undefined for an ordinary property.
- *
- * For `@raft/kv`.
  */
 export function attachmentAt(
   holder: object,

@@ -18,11 +18,7 @@ const reading = shared<{ substitute: ((text: string) => string) | null }>('jsonT
 const mark = randomUUID();
 const marks = new RegExp(`"${mark}(\\d+)"`, 'g');
 
-/**
- * Adds a property whose value is parsed when it is first read. `text` must be valid JSON.
- *
- * For `@raft/kv`.
- */
+/** Adds a property whose value is parsed when it is first read. `text` must be valid JSON. */
 export function defineJsonText(holder: object, name: string, text: string): void {
   let parsed: { readonly value: unknown } | undefined;
   Object.defineProperty(holder, name, {

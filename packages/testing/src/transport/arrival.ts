@@ -10,7 +10,7 @@ const shown = (value: unknown): string => inspect(value, { depth: 0, maxStringLe
 /** Asserts that a message, or the part at `path`, has arrived unchanged. */
 export function assertUnchanged(arrived: unknown, sent: unknown, path: string): void {
   if (sent instanceof EntryBlock) {
-    // Not `instanceof`: the transport may use another copy of the core.
+    // Not `instanceof`: the transport may use another copy of base.
     const block: Partial<EntryBlock> = Object(arrived);
     const isBlock = block.lastIndex === sent.lastIndex && typeof block.slice === 'function';
     assert.ok(isBlock, `${path} must arrive as an EntryBlock: send its bytes, and call EntryBlock.decode`);
