@@ -52,9 +52,7 @@ export class Rejoining {
     if (clock.now() < this.askedAt + options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
     const data = replica.hasCluster ? { origin: originOf(replica), term: replica.term } : null;
-    const { configuration, id } = replica;
-    const staysLearner = isLearner(configuration, id) && !newcomersOf(configuration).includes(id);
-    const request: RejoinRequest = { ...address(), data, ...(staysLearner && { learner: true }) };
+    const request: RejoinRequest = { ...address(), data, ...(this.staysLearner && { learner: true }) };
     for (const peer of listed()) {
       const answered = (response: RejoinResponse): void => {
         if (response === null) return;
@@ -65,6 +63,14 @@ export class Rejoining {
       };
       peerRpc.ask(peer, 'rejoin', request, answered, () => onUnsupported(peer));
     }
+  }
+
+  private get staysLearner(): boolean {
+    const { configuration, id, log } = this.parts.replica;
+    // For a while, the leader sends a removed member the entry that removes it.
+    const isRemoved = memberOf(configuration, id) === undefined;
+    const last = isRemoved ? log.configurationAt(log.configurationIndex - 1).configuration : configuration;
+    return isLearner(last, id) && !newcomersOf(last).includes(id);
   }
 
   /** Handles a rejoin request on the leader. Resolves with the reason for a rejection, or with an empty string. */

@@ -100,6 +100,17 @@ describe('a cluster that follows its registry', () => {
     await cluster.settles(five);
   });
 
+  it('takes back a learner as a learner if it hears of its removal first', async () => {
+    await using cluster = await ScaledCluster.of(five);
+    await cluster.node('a').demoteNode('e');
+    await after(1_000);
+    await cluster.down(['e']);
+    await cluster.node('a').removeNode('e');
+    await cluster.up(['e']);
+    await after(10_000);
+    expect(cluster.node('a').configuration().configuration.learners).toEqual(['e']);
+  });
+
   it('removes no member that responds, whatever the registry says', async () => {
     await using cluster = await ScaledCluster.of(five);
     for (const id of five) {
