@@ -1,10 +1,11 @@
 /** What is older than the previous release is refused with the steps. The tests of frames show that 0.13.0 is not. */
+
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect as dialSocket } from 'node:net';
 import { adminServer } from '@raft/admin-http';
 import { clientProtocol, releaseHeader } from '@raft/base/client-protocol';
-import { releaseNumber } from '@raft/base/helpers';
+import { release14 } from '@raft/base/helpers';
 import { run } from '@raft/cli';
 import { connect } from '@raft/client';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
@@ -23,7 +24,7 @@ import { recordingLogger } from '../../vitest/recording-logger.ts';
 
 const steps = expect.stringContaining('Back up, stop all members and clients, upgrade them, and start them');
 const refused = { code: 'RAFT_UNSUPPORTED_VERSION', message: steps };
-const tooOld = releaseNumber - 2;
+const tooOld = release14.number - 2;
 
 function memberOf(ids: string[], id: string, network = new MemoryNetwork(), options = {}) {
   const peers = ids.map((id, i) => ({ id, address: 'memory', port: i + 1 }));
@@ -44,13 +45,13 @@ async function servedMember() {
 }
 
 test('the release number is not behind the version of the core', () => {
-  expect(releaseNumber).toBeGreaterThanOrEqual(Number(versionIn(root, 'core').split('.')[1]));
+  expect(release14.number).toBeGreaterThanOrEqual(Number(versionIn(root, 'core').split('.')[1]));
 });
 
 test.each([
   [tooOld, { accepted: false, refusal: { reason: 'version', message: steps } }],
-  [releaseNumber - 1, { accepted: true }],
-  [releaseNumber + 5, { accepted: true }],
+  [release14.number - 1, { accepted: true }],
+  [release14.number + 5, { accepted: true }],
 ])("both ends of a members' handshake judge the release %i alike", (release, result) => {
   const hello = { versions: supportedVersions, clusterId: 'c', nodeId: 'a', targetId: 'b' };
   expect(checkHandshake({ ...hello, release }, { clusterId: 'c', nodeId: 'b' })).toMatchObject(result);

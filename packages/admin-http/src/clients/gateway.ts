@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { ServedNode } from '@raft/base';
 import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/base/client-protocol';
 import type { ByteBudget } from '@raft/base/helpers';
-import { isTooOld, tooOldError } from '@raft/base/helpers';
+import { release14 } from '@raft/base/helpers';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import type { WebSocket, WebSocketServer } from 'ws';
@@ -102,7 +102,7 @@ export class ClientGateway {
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', what);
     }
     const release = headers.get(releaseHeader);
-    if (release !== null && isTooOld(Number(release))) throw tooOldError('the client');
+    if (release !== null && release14.isTooOld(Number(release))) throw release14.tooOldError('the client');
     const credentials = credentialsOf(headers, callerOf(message));
     const validUntil = validUntilOf(credentials, message);
     const identities = this.#identities;

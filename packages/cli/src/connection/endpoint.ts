@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
-import { invalidArgument, isTooOld, tooOldError } from '@raft/base/helpers';
+import { invalidArgument, release14 } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import { prefixIn } from '../released-wording.js';
 
@@ -52,7 +52,7 @@ const finalCodes = ['RAFT_CONNECTION_FAILED', 'RAFT_UNAUTHENTICATED', 'RAFT_FORB
 export async function reach(url: string, clientAt: (url: string) => AdminClient): Promise<Reached> {
   const reached = await locate(url, clientAt);
   const { release, maxCommandBytes, node } = reached.status;
-  if (isTooOld(release, maxCommandBytes === undefined)) throw tooOldError(`member ${node.nodeId}`);
+  if (release14.isTooOld(release, maxCommandBytes === undefined)) throw release14.tooOldError(`member ${node.nodeId}`);
   return reached;
 }
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import type { MessagePort } from 'node:worker_threads';
-import { isTooOld, tooOldError } from '@raft/base/helpers';
+import { release14 } from '@raft/base/helpers';
 import { ClientServer } from '@raft/client-server';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError } from '@raft/core';
@@ -124,7 +124,8 @@ export class LocalServer {
     });
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
-      if (isTooOld(hello.release, predates0130(hello))) return framed.reject(tooOldError('this process'));
+      if (release14.isTooOld(hello.release, predates0130(hello)))
+        return framed.reject(release14.tooOldError('this process'));
       if (hello.visit === 'admin') return void this.#admin.accept(framed);
       if (hello.visit === 'map') return this.#whenOpen(socket, () => void this.#serve(framed, hello));
       const problem = mismatchOf(this.#plan, hello) ?? this.#conflictWith(hello);
