@@ -1096,11 +1096,14 @@ importers:
       '@raft/kv':
         specifier: workspace:~
         version: link:../kv
+      '@raft/middleware':
+        specifier: workspace:~
+        version: link:../middleware
       '@raft/observability':
         specifier: workspace:~
         version: link:../observability
       '@raft/resilience':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../resilience
       '@raft/security':
         specifier: workspace:~
