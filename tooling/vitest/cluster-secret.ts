@@ -180,15 +180,18 @@ export function testClusterSecret(make) {
     expect(b.received).toHaveLength(1);
   });
 
-  it.each([false, true])('sends nothing in plain text if TLS is blocked; with the exception: %s', async (isAllowed) => {
-    const options = { clusterSecret: after, allowUnauthenticated: isAllowed };
-    const [a, b] = [await start('a', options), await start('b', options)];
-    const relay = await relayTo(b, (chunk, index) => (index === 0 && isTls(chunk) ? null : chunk));
-    a.knows(b, relay.at);
-    a.transport.send('b', confidential);
-    expect((await a.losesContact('b')).reason).toContain('pass TLS through');
-    expect([b.received, relay.seen().includes(value)]).toEqual([[], false]);
-  });
+  it.each([{}, { allowUnauthenticated: true }, { previousClusterSecrets: [before] }])(
+    'sends nothing in plain text if TLS is blocked: %j',
+    async (given) => {
+      const options = { clusterSecret: after, ...given };
+      const [a, b] = [await start('a', options), await start('b', options)];
+      const relay = await relayTo(b, (chunk, index) => (index === 0 && isTls(chunk) ? null : chunk));
+      a.knows(b, relay.at);
+      a.transport.send('b', confidential);
+      expect((await a.losesContact('b')).reason).toContain('pass TLS through');
+      expect([b.received, relay.seen().includes(value)]).toEqual([[], false]);
+    },
+  );
 
   it('connects to a peer that comes up between two attempts', async () => {
     const [a, b] = [await start('a', { clusterSecret: after }), await start('b', { clusterSecret: after })];

@@ -29,6 +29,10 @@ it('a mounted admin API takes a short token only from loopback', async () => {
 });
 
 it('adminServer refuses an authority for client certificates that it would not require', () => {
-  const tls = { credentials: { cert: 'cert', key: 'key', ca: 'ca' } };
-  expect(() => adminServer(newNode(), { tls })).toThrow('set the option access, or tls.mutual: false');
+  const current = { cert: 'cert', key: 'key', ca: 'ca' };
+  for (const credentials of [current, { current, onChange: () => () => {} }]) {
+    expect(() => adminServer(newNode(), { tls: { credentials } })).toThrow(
+      'set the option access, or tls.mutual: false',
+    );
+  }
 });

@@ -72,11 +72,12 @@ describe.each([
   });
 
   it('sends its credential over the network in plain text only to an endpoint with http://', async () => {
-    const at = (endpoint: string): Keys => ({
+    const at = (...endpoints: string[]): Keys => ({
       cluster_id: 'orders',
-      discovery: { type, ...login, endpoints: [endpoint] },
+      discovery: { type, ...login, endpoints },
     });
     await expectRefused('discovery.endpoints', at('registry:8500'), 'write http://');
+    await expectRefused('discovery.endpoints', at('https://first:8500', 'second:8500'), 'write http://');
     for (const endpoint of ['http://registry:8500', 'https://registry:8500', '127.0.0.1:8500'])
       await accepts(at(endpoint));
   });

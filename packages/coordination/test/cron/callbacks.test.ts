@@ -10,6 +10,17 @@ const thrower = (value) => () => {
 };
 
 describe('a job', () => {
+  it('keeps its name from a second job, also when an earlier job of that name is stopped again', async () => {
+    await using cluster = await alone();
+    const kv = cluster.kv();
+    const start = () => cron(kv, 'report', everySecond, () => {});
+    const earlier = start();
+    await earlier.stop();
+    await using _ = start();
+    await earlier.stop();
+    expect(start).toThrow("already runs a cron job named 'report'");
+  });
+
   it("can await its own stop(), and two jobs can await each other's stop()", async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
