@@ -253,6 +253,7 @@ describe('a variable that sets nothing', () => {
     ['RAFT_NODEID', 'RAFT_NODE_ID'],
     ['raft_bind_port', 'RAFT_BIND_PORT'],
     ['RAFT_LOG_LEVEL', 'RAFT_OBSERVABILITY__LOGGING__LEVEL'],
+    ['RAFT_ENCRYPTION_KEY', 'RAFT_SECURITY__ENCRYPTION_KEY'],
     ['RAFT_SECURITY_TLS', 'RAFT_<GROUP>__<KEY>'],
   ])('%s is reported as a near miss of %s', async (name, meant) => {
     const { warnings } = await load(clean, { env: { [name]: 'hunter2' } });

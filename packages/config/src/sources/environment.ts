@@ -50,7 +50,8 @@ export function reportNearMisses(
       subject: 'the variable',
       found: 'is ignored',
       must,
-      severity: isMissed(nearest) ? 'error' : 'warning',
+      // A program may pass `RAFT_ENCRYPTION_KEY` to `encryptedStorage` itself.
+      severity: isMissed(nearest) && rest !== 'encryption_key' ? 'error' : 'warning',
     });
   }
 }
@@ -74,6 +75,7 @@ const keysByLetters = new Map([
     const tails = path.split('.').map((_, index, parts) => parts.slice(index).join('_'));
     return tails.filter((tail) => tail === path || tail.includes('_')).map((tail) => [letters(tail), path] as const);
   }),
+  ['encryptionkey', 'security.encryption_key'],
   ['certfile', 'security.cert_file'],
   ['keyfile', 'security.key_file'],
   ['cafile', 'security.ca_file'],
