@@ -1,6 +1,5 @@
 import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/base';
-import type { Burst } from '@raft/base/helpers';
-import { clientClock, invalidArgument, onAbort, RecentErrors, realNow, setTimer } from '@raft/base/helpers';
+import { type Burst, clientClock, invalidArgument, onAbort, RecentErrors, realNow, setTimer } from '@raft/base/helpers';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';

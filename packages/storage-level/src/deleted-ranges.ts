@@ -1,5 +1,4 @@
-import type { KeyRange } from '@raft/core/storage';
-import { formatKey } from '@raft/core/storage';
+import { formatKey, type KeyRange } from '@raft/core/storage';
 import type { Tables } from './tables.js';
 
 export const allKeys: KeyRange = { start: Buffer.of(0), end: formatKey };

@@ -1,6 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
-import type { StoreErrors } from '@raft/core/storage';
-import { type Claim, claim, otherStoreType, storeTypeOfFile } from '@raft/core/storage';
+import { type Claim, claim, otherStoreType, type StoreErrors, storeTypeOfFile } from '@raft/core/storage';
 import { tryLock } from 'fs-native-extensions';
 
 /**

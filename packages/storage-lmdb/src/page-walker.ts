@@ -1,6 +1,5 @@
 import { fstatSync } from 'node:fs';
-import type { StoreErrors } from '@raft/core/storage';
-import { readAt } from '@raft/core/storage';
+import { readAt, type StoreErrors } from '@raft/core/storage';
 import { type Meta, numberAt, pageFlags, pageHeaderBytes, type Tree } from './pages.js';
 
 const nodeHeaderBytes = 8;

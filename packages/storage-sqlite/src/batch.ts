@@ -1,6 +1,5 @@
 import type { BatchOp } from '@raft/core';
-import type { MaybePromise } from '@raft/core/storage';
-import { planSql, type SqlStep } from '@raft/core/storage';
+import { type MaybePromise, planSql, type SqlStep } from '@raft/core/storage';
 import { type Statements, sql } from './statements.js';
 import { perform, type Steps } from './steps.js';
 

@@ -1,6 +1,5 @@
 import { dirname } from 'node:path';
-import type { StoreErrors } from '@raft/core/storage';
-import { syncDirectory } from '@raft/core/storage';
+import { type StoreErrors, syncDirectory } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow } from './driver.js';
 import { applicationId, formatVersion } from './file-header.js';
 import type { FileSettings } from './options.js';

@@ -1,5 +1,4 @@
-import type { StoreErrors } from '@raft/core/storage';
-import { isOneBitApart } from '@raft/core/storage';
+import { isOneBitApart, type StoreErrors } from '@raft/core/storage';
 
 /** `RAFT` in ASCII. Identifies the file in its header, for this package and for `file raft.db`. */
 export const applicationId = 0x52_41_46_54;

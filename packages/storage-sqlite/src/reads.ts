@@ -1,7 +1,6 @@
 import { isUint8Array } from 'node:util/types';
 import type { RangeOptions } from '@raft/core';
-import type { KeyRange, MaybePromise, StoredRecord } from '@raft/core/storage';
-import { chainResult } from '@raft/core/storage';
+import { chainResult, type KeyRange, type MaybePromise, type StoredRecord } from '@raft/core/storage';
 import type { SqliteRow } from './driver.js';
 import { type Statements, sql } from './statements.js';
 

@@ -1,5 +1,4 @@
-import type { MaybePromise } from '@raft/core/storage';
-import { chainResult, type SqlValue } from '@raft/core/storage';
+import { chainResult, type MaybePromise, type SqlValue } from '@raft/core/storage';
 import type { SqliteConnection, SqliteRow, SqliteStatement } from './driver.js';
 
 /*

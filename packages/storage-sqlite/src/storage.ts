@@ -1,6 +1,5 @@
 import type { BatchOp, WriteOptions } from '@raft/core';
-import type { MaintainedStorage } from '@raft/core/storage';
-import { RecoverableStorage } from '@raft/core/storage';
+import { type MaintainedStorage, RecoverableStorage } from '@raft/core/storage';
 import { SqliteEngine } from './engine.js';
 import { storeErrors } from './errors.js';
 import { type SqliteSettings, type SqliteStorageOptions, settingsFrom } from './options.js';

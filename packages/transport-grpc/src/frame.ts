@@ -1,6 +1,5 @@
 import { RaftError } from '@raft/core';
-import type { FrameSource } from '@raft/wire/transport';
-import { type Frame, FrameKind } from '@raft/wire/transport';
+import { type Frame, FrameKind, type FrameSource } from '@raft/wire/transport';
 import protobuf from 'protobufjs/minimal.js';
 import { type Checksums, checksumBytes } from './checksums.js';
 

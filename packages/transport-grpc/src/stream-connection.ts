@@ -1,5 +1,4 @@
-import type { Connection, ConnectionEvents } from '@raft/wire/transport';
-import { FramePump } from '@raft/wire/transport';
+import { type Connection, type ConnectionEvents, FramePump } from '@raft/wire/transport';
 import { Checksums } from './checksums.js';
 import { FrameReader } from './frame.js';
 

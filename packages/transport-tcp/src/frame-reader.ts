@@ -1,6 +1,5 @@
 import { RaftError } from '@raft/core';
-import type { FrameSource } from '@raft/wire/transport';
-import { type Frame, FrameKind } from '@raft/wire/transport';
+import { type Frame, FrameKind, type FrameSource } from '@raft/wire/transport';
 import { checksum, deflatedFlag, headerBytes, highestKind } from './frame.js';
 
 interface Header {

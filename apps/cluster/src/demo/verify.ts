@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { MemberProcess } from '@raft/cli/launcher';
-import { until } from '@raft/cli/launcher';
+import { type MemberProcess, until } from '@raft/cli/launcher';
 import type { KvPage } from '@raft/kv';
 import type { HashDocument } from '../http/status-routes.js';
 import { getJson } from '../launcher/http-client.js';

@@ -1,5 +1,4 @@
-import type { ExternalState, Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type ExternalState, RaftError, type Storage } from '@raft/base';
 import { newerFormat } from '@raft/base/helpers';
 import { snapshotKey } from './keys.js';
 import { readRecord } from './record.js';

@@ -1,5 +1,4 @@
-import type { BatchOp, KeyValue, SnapshotMetadata, Storage } from '@raft/base';
-import { EntryBlock } from '@raft/base';
+import { type BatchOp, EntryBlock, type KeyValue, type SnapshotMetadata, type Storage } from '@raft/base';
 import type { LogWrite } from '../consensus/state/effects.js';
 import type { SizeIndex } from '../log/size-index.js';
 import type { LogPosition } from '../log/terms.js';

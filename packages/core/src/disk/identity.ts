@@ -1,5 +1,4 @@
-import type { BatchOp, Random, Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type BatchOp, RaftError, type Random, type Storage } from '@raft/base';
 import { bootId } from '../consensus/state/peer-identity.js';
 import { identityKey } from './keys.js';
 import { recordFormat } from './readable.js';

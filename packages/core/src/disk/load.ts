@@ -1,5 +1,4 @@
-import type { Configuration, Member, Storage } from '@raft/base';
-import { type EntryBlock, EntryType, RaftError } from '@raft/base';
+import { type Configuration, type EntryBlock, EntryType, type Member, RaftError, type Storage } from '@raft/base';
 import type { HardState } from '../consensus/state/effects.js';
 import { RaftLog } from '../log/raft-log.js';
 import { checkRequestVersion } from '../log/session-entry.js';

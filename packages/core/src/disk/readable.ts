@@ -1,5 +1,4 @@
-import type { Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { RaftError, type Storage } from '@raft/base';
 import { newerFormat } from '@raft/base/helpers';
 import {
   capabilitiesKey,

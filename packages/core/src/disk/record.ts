@@ -1,7 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
-import type { BatchOp, Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type BatchOp, RaftError, type Storage } from '@raft/base';
 import { newerFormat } from '@raft/base/helpers';
 import type { LogPosition } from '../log/terms.js';
 

@@ -1,5 +1,4 @@
-import type { Configuration, KeyValue, Storage } from '@raft/base';
-import { EntryBlock, EntryType } from '@raft/base';
+import { type Configuration, EntryBlock, EntryType, type KeyValue, type Storage } from '@raft/base';
 import { decodeConfiguration } from '../log/configuration.js';
 import { indexIn, logEnd, logKey, logStart } from './keys.js';
 import { isCorruption } from './record.js';

@@ -1,5 +1,4 @@
-import type { Configuration, Member } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Configuration, type Member, RaftError } from '@raft/base';
 import { newerFormat } from '@raft/base/helpers';
 
 /** The configuration of a node that belongs to no cluster. */

@@ -1,5 +1,4 @@
-import type { Configuration, Member } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Configuration, type Member, RaftError } from '@raft/base';
 import { shown } from '@raft/base/helpers';
 import type { MessageLimit } from './message-limit.js';
 

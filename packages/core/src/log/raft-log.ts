@@ -1,5 +1,4 @@
-import type { Configuration, SnapshotMetadata } from '@raft/base';
-import { type EntryBlock, EntryType, RaftError } from '@raft/base';
+import { type Configuration, type EntryBlock, EntryType, RaftError, type SnapshotMetadata } from '@raft/base';
 import { BlockCache } from './block-cache.js';
 import { ConfigurationHistory, decodeConfiguration } from './configuration.js';
 import { SizeIndex } from './size-index.js';

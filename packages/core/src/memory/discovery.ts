@@ -1,5 +1,4 @@
-import type { DiscoveredNode, Discovery, DiscoveryChange } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type DiscoveredNode, type Discovery, type DiscoveryChange, RaftError } from '@raft/base';
 
 type Watcher = (change: DiscoveryChange) => void;
 

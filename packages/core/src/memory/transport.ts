@@ -1,5 +1,4 @@
-import type { Message, PeerAddress, Transport, TransportContext } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Message, type PeerAddress, RaftError, type Transport, type TransportContext } from '@raft/base';
 
 interface Port {
   readonly address: string;

@@ -1,7 +1,5 @@
-import type { HealthProbe, NodeState, StopOptions } from '@raft/base';
-import { RaftError, silentLogger, TimeoutError } from '@raft/base';
-import type { Emitter } from '@raft/base/helpers';
-import { Holdings, releaseAll, stoppedDuringStart } from '@raft/base/helpers';
+import { type HealthProbe, type NodeState, RaftError, type StopOptions, silentLogger, TimeoutError } from '@raft/base';
+import { type Emitter, Holdings, releaseAll, stoppedDuringStart } from '@raft/base/helpers';
 import { openStorage } from '../disk/open-storage.js';
 import { ignoringFailure } from '../util/release.js';
 import type { ResolvedOptions } from './config/options.js';

@@ -1,7 +1,6 @@
 import { isUint8Array } from 'node:util/types';
 import { crc32 } from 'node:zlib';
-import type { SnapshotMetadata } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { RaftError, type SnapshotMetadata } from '@raft/base';
 import { newerFormat } from '@raft/base/helpers';
 
 /*

@@ -1,5 +1,4 @@
-import type { Clock, Random, Storage } from '@raft/base';
-import { systemClock, systemRandom } from '@raft/base';
+import { type Clock, type Random, type Storage, systemClock, systemRandom } from '@raft/base';
 import { checkMember } from '../log/member-checks.js';
 import { forceNewCluster } from './force-new-cluster.js';
 import { requireNoState, withStorage } from './open.js';

@@ -1,5 +1,4 @@
-import type { Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { RaftError, type Storage } from '@raft/base';
 import { DurableLog } from '../disk/durable-log.js';
 import { hardStateKey, logEnd, logStart, snapshotKey } from '../disk/keys.js';
 import { type StoredState, StoredStateReader } from '../disk/load.js';

@@ -1,5 +1,4 @@
-import type { Clock, Random, Storage } from '@raft/base';
-import { RaftError, systemClock, systemRandom } from '@raft/base';
+import { type Clock, RaftError, type Random, type Storage, systemClock, systemRandom } from '@raft/base';
 import { logStartKey, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from '../disk/keys.js';
 import { setRecord } from '../disk/record.js';
 import { checkStateVersion, readThrough } from '../disk/snapshot-format.js';

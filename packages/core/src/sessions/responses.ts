@@ -1,5 +1,4 @@
-import type { ApplyResult, Codec } from '@raft/base';
-import { RaftError, type RaftErrorCode, type RaftErrorJson } from '@raft/base';
+import { type ApplyResult, type Codec, RaftError, type RaftErrorCode, type RaftErrorJson } from '@raft/base';
 import type { ResultLoss } from '@raft/base/helpers';
 import type { SessionRequest } from '../log/session-entry.js';
 import { applyResultOf } from './result-text.js';

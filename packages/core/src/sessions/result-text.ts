@@ -1,6 +1,5 @@
 import type { ApplyResult } from '@raft/base';
-import type { ResultCodec } from '@raft/base/helpers';
-import { defineJsonText, stringify } from '@raft/base/helpers';
+import { defineJsonText, type ResultCodec, stringify } from '@raft/base/helpers';
 import type { Outcome } from './session.js';
 
 /** ASCII text equals its Latin-1 form, so it needs no conversion through a buffer. */

@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { RaftError } from '@raft/base';
-import type { ResultLoss } from '@raft/base/helpers';
-import { openingNumbers } from '@raft/base/helpers';
+import { openingNumbers, type ResultLoss } from '@raft/base/helpers';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
 import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';

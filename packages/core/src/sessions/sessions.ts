@@ -1,8 +1,6 @@
 import { crc32 } from 'node:zlib';
-import type { StateMachine } from '@raft/base';
-import { CommandRejected, EntryType, type LogEntry } from '@raft/base';
-import type { ResultCodec } from '@raft/base/helpers';
-import { isPromiseLike, withJsonReason } from '@raft/base/helpers';
+import { CommandRejected, EntryType, type LogEntry, type StateMachine } from '@raft/base';
+import { isPromiseLike, type ResultCodec, withJsonReason } from '@raft/base/helpers';
 import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
 import type { OutcomeJournal } from './outcome-journal.js';

@@ -1,5 +1,4 @@
-import type { DiskSpace, Logger, LoggerLike, Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type DiskSpace, type Logger, type LoggerLike, RaftError, type Storage } from '@raft/base';
 import { toLogger } from '@raft/base/helpers';
 import { Ballast, type BallastOptions } from './ballast.js';
 import { allocatedBytesAt, diskSpaceAt } from './disk-space.js';

@@ -1,5 +1,4 @@
-import type { LoggerLike } from '@raft/base';
-import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '@raft/base';
+import { type LoggerLike, RaftError, type RaftErrorCode, type RaftErrorOptions } from '@raft/base';
 import { reduceError, toLogger } from '@raft/base/helpers';
 
 /**

@@ -1,6 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { BatchOp, KeyValue, RangeOptions } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type BatchOp, type KeyValue, RaftError, type RangeOptions } from '@raft/base';
 import { checkBatch, checkKey, checkLimit, checkRange } from './arguments.js';
 import { checksum } from './checksum.js';
 import type { StorageEngine, StoredRecord } from './engine.js';

@@ -1,5 +1,4 @@
-import type { Clock } from '@raft/base';
-import { type Logger, type LogMethod, silentLogger, systemClock } from '@raft/base';
+import { type Clock, type Logger, type LogMethod, silentLogger, systemClock } from '@raft/base';
 import { toLogger } from '@raft/base/helpers';
 
 const windowMs = 10_000;

@@ -1,5 +1,4 @@
-import type { Lane } from '@raft/base/helpers';
-import { release14 } from '@raft/base/helpers';
+import { type Lane, release14 } from '@raft/base/helpers';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
 import { supportedVersions } from '../handshake/handshake.js';

@@ -1,5 +1,4 @@
-import type { NamedDial } from '@raft/base/helpers';
-import { hostAndPort } from '@raft/base/helpers';
+import { hostAndPort, type NamedDial } from '@raft/base/helpers';
 import { type PeerAddress, RaftError, type RaftErrorCode, type RaftErrorOptions, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
 import { anyNode, type Handshake, type HandshakeReply } from '../handshake/handshake.js';

@@ -1,5 +1,4 @@
-import type { AppendRequest, EntryBlock } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type AppendRequest, type EntryBlock, RaftError } from '@raft/base';
 import { commitTo } from '../rules/commit.js';
 import { assertLeaderCompleteness } from '../rules/leader-completeness.js';
 import { onLeaderMessage } from '../rules/leader-contact.js';

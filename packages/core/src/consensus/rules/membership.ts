@@ -1,5 +1,4 @@
-import type { Configuration, Member } from '@raft/base';
-import { EntryType } from '@raft/base';
+import { type Configuration, EntryType, type Member } from '@raft/base';
 import { byId, encodeConfiguration } from '../../log/configuration.js';
 import type { Leadership } from '../state/leader-state.js';
 import { majority } from '../state/quorum.js';

@@ -1,5 +1,4 @@
-import type { AppendRequest } from '@raft/base';
-import { EntryBlock, type Proposal } from '@raft/base';
+import { type AppendRequest, EntryBlock, type Proposal } from '@raft/base';
 import { blockHeaderBytes, entrySize } from '@raft/base/helpers';
 import { takeBlocks } from '../../log/block-cache.js';
 import type { Leadership } from '../state/leader-state.js';

@@ -1,7 +1,5 @@
-import type { StateMachine } from '@raft/base';
-import { RaftError } from '@raft/base';
-import type { InstanceChecks } from '@raft/base/helpers';
-import { hasConcurrentSnapshot, isMethod, isPromiseLike, startStream } from '@raft/base/helpers';
+import { RaftError, type StateMachine } from '@raft/base';
+import { hasConcurrentSnapshot, type InstanceChecks, isMethod, isPromiseLike, startStream } from '@raft/base/helpers';
 import { markCheckpoint } from '../../disk/checkpoint.js';
 import { joinState } from '../../disk/snapshot-format.js';
 import type { Sessions } from '../../sessions/sessions.js';

@@ -1,5 +1,4 @@
-import type { Storage } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { RaftError, type Storage } from '@raft/base';
 import { isCheckpoint } from '../../disk/checkpoint.js';
 import { inheritedEndKey } from '../../disk/keys.js';
 import type { StoredState } from '../../disk/load.js';

@@ -1,5 +1,4 @@
-import type { StateMachine } from '@raft/base';
-import { CommandRejected, RaftError } from '@raft/base';
+import { CommandRejected, RaftError, type StateMachine } from '@raft/base';
 import { isMethod, partThatThrew } from '@raft/base/helpers';
 import { diskAdvice } from './disk-advice.js';
 

@@ -1,5 +1,4 @@
-import type { EntryContext, LogEntry, SnapshotMetadata } from '@raft/base';
-import { CommandRejected, RaftError } from '@raft/base';
+import { CommandRejected, type EntryContext, type LogEntry, RaftError, type SnapshotMetadata } from '@raft/base';
 import type { OwnCall } from '@raft/base/helpers';
 import {
   checkDigest,

@@ -1,5 +1,4 @@
-import type { BootstrapRecord } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type BootstrapRecord, RaftError } from '@raft/base';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 

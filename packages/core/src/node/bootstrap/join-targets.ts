@@ -1,5 +1,4 @@
-import type { PeerAddress } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type PeerAddress, RaftError } from '@raft/base';
 import { placeIn, placeText } from '../../log/places.js';
 import type { Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';

@@ -1,7 +1,5 @@
-import type { EntryContext } from '@raft/base';
-import { RaftError } from '@raft/base';
-import type { Trials } from '@raft/base/helpers';
-import { having, wholeMachine } from '@raft/base/helpers';
+import { type EntryContext, RaftError } from '@raft/base';
+import { having, type Trials, wholeMachine } from '@raft/base/helpers';
 import type { Time } from '../../consensus/state/options.js';
 import type { TrialResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';

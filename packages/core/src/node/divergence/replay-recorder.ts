@@ -1,5 +1,4 @@
-import type { BatchOp } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type BatchOp, RaftError } from '@raft/base';
 import { OutcomeList } from '../../disk/outcome-list.js';
 import { type PackedReplayRecord, removeReplayRecords, setReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';

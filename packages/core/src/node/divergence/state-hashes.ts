@@ -1,6 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { StateMachine } from '@raft/base';
-import { type EntryBlock, EntryType, type LogEntry } from '@raft/base';
+import { type EntryBlock, EntryType, type LogEntry, type StateMachine } from '@raft/base';
 import { digestOf, isMethod } from '@raft/base/helpers';
 import type { StateHash } from '../loop/peer-payloads.js';
 import { DigestSchedule } from './digest-schedule.js';

@@ -1,5 +1,4 @@
-import type { BatchOp, KeyValue, Sender } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type BatchOp, type KeyValue, RaftError, type Sender } from '@raft/base';
 import { type PeerIdentity, parseBootId, peerIdentityOf } from '../../consensus/state/peer-identity.js';
 import type { Boot } from '../../disk/identity.js';
 import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';

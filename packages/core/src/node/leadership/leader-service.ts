@@ -1,5 +1,4 @@
-import type { CallOptions } from '@raft/base';
-import { EntryType, LeadershipLostError, type RaftError, TimeoutError } from '@raft/base';
+import { type CallOptions, EntryType, LeadershipLostError, type RaftError, TimeoutError } from '@raft/base';
 import { notLeader } from '../loop/error-factories.js';
 import { AutomaticChanges } from '../membership/automatic-changes.js';
 import { Autopilot, type AutopilotParts } from '../membership/autopilot.js';

@@ -1,5 +1,4 @@
-import type { CallOptions } from '@raft/base';
-import { TimeoutError } from '@raft/base';
+import { type CallOptions, TimeoutError } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { LeadershipTasks } from './tasks.js';
 

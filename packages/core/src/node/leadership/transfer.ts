@@ -1,5 +1,4 @@
-import type { CallOptions, TransferResult } from '@raft/base';
-import { RaftError, TimeoutError } from '@raft/base';
+import { type CallOptions, RaftError, TimeoutError, type TransferResult } from '@raft/base';
 import { shown } from '@raft/base/helpers';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { notLeader } from '../loop/error-factories.js';

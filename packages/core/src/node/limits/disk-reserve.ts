@@ -1,5 +1,4 @@
-import type { DiskSpace } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type DiskSpace, RaftError } from '@raft/base';
 import { having, isMethod, RecentErrors, sizeText } from '@raft/base/helpers';
 import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';

@@ -1,5 +1,4 @@
-import type { CallOptions } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type CallOptions, RaftError } from '@raft/base';
 import { Call, type Calls } from './pending-calls.js';
 
 class Condition extends Call<void> {

@@ -1,5 +1,4 @@
-import type { Clock, ConsensusMessage, Timer, Transport } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Clock, type ConsensusMessage, RaftError, type Timer, type Transport } from '@raft/base';
 import { isMethod } from '@raft/base/helpers';
 import type { Replica } from '../../consensus/replica.js';
 import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';

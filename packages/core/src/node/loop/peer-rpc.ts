@@ -1,5 +1,4 @@
-import type { CallRequest, CallResponse, Clock, Transport } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type CallRequest, type CallResponse, type Clock, RaftError, type Transport } from '@raft/base';
 import { invalidArgument } from '@raft/base/helpers';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { PeerMethods } from './peer-methods.js';

@@ -1,5 +1,4 @@
-import type { CallOptions, Clock, Timer } from '@raft/base';
-import { type RaftError, TimeoutError } from '@raft/base';
+import { type CallOptions, type Clock, type RaftError, TimeoutError, type Timer } from '@raft/base';
 import { checkSignal, invalidArgument, RecentErrors, shownNumber } from '@raft/base/helpers';
 
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */

@@ -1,5 +1,4 @@
-import type { Configuration, Member, NewMember } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Configuration, type Member, type NewMember, RaftError } from '@raft/base';
 import { shown } from '@raft/base/helpers';
 import type { MembershipTarget } from '../../consensus/rules/membership.js';
 import type { Leadership } from '../../consensus/state/leader-state.js';

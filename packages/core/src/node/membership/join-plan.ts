@@ -1,5 +1,4 @@
-import type { Configuration, PeerAddress } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Configuration, type PeerAddress, RaftError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';

@@ -1,5 +1,4 @@
-import type { PeerAddress } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type PeerAddress, RaftError } from '@raft/base';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';
 import { backupAdvice } from '../../util/advice.js';

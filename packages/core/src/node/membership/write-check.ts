@@ -1,5 +1,4 @@
-import type { CallOptions } from '@raft/base';
-import { type RaftError, TimeoutError } from '@raft/base';
+import { type CallOptions, type RaftError, TimeoutError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { notLeader } from '../loop/error-factories.js';

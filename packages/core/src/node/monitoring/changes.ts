@@ -1,5 +1,4 @@
-import type { Codec, EntryContext } from '@raft/base';
-import { EntryType, type LogEntry, RaftError } from '@raft/base';
+import { type Codec, type EntryContext, EntryType, type LogEntry, RaftError } from '@raft/base';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { decodeControl } from '../../log/control-entry.js';
 import { decodeRequest } from '../../log/session-entry.js';

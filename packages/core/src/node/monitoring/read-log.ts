@@ -1,5 +1,4 @@
-import type { LogEntry, ReadLogOptions } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type LogEntry, RaftError, type ReadLogOptions } from '@raft/base';
 import { invalidArgument, shownNumber } from '@raft/base/helpers';
 import { corruptRecord } from '../../disk/record.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,6 +1,5 @@
 import type { ReadOptions } from '@raft/base';
-import type { Gate } from '@raft/base/helpers';
-import { consistencyAdvice, invalidArgument, shown, shownNumber, toNumber } from '@raft/base/helpers';
+import { consistencyAdvice, type Gate, invalidArgument, shown, shownNumber, toNumber } from '@raft/base/helpers';
 
 type Consistency = NonNullable<ReadOptions['consistency']>;
 

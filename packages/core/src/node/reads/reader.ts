@@ -1,7 +1,5 @@
-import type { CallOptions, ReadResult, Timer } from '@raft/base';
-import { RaftError, TimeoutError } from '@raft/base';
-import type { InstanceChecks } from '@raft/base/helpers';
-import { invalidArgument, isMethod, isPromiseLike } from '@raft/base/helpers';
+import { type CallOptions, RaftError, type ReadResult, TimeoutError, type Timer } from '@raft/base';
+import { type InstanceChecks, invalidArgument, isMethod, isPromiseLike } from '@raft/base/helpers';
 import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { leaderElsewhere } from '../loop/error-factories.js';

@@ -1,7 +1,5 @@
-import type { StateMachine, WatchBatch, Watcher, WatchOptions } from '@raft/base';
-import { RaftError } from '@raft/base';
-import type { Gate, InstanceChecks } from '@raft/base/helpers';
-import { invalidArgument, isMethod, shown, shownNumber } from '@raft/base/helpers';
+import { RaftError, type StateMachine, type WatchBatch, type Watcher, type WatchOptions } from '@raft/base';
+import { type Gate, type InstanceChecks, invalidArgument, isMethod, shown, shownNumber } from '@raft/base/helpers';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';

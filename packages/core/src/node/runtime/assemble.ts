@@ -1,5 +1,4 @@
-import type { RaftTuning } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { RaftError, type RaftTuning } from '@raft/base';
 import { isMethod } from '@raft/base/helpers';
 import { Replica } from '../../consensus/replica.js';
 import type { ReplicaOptions } from '../../consensus/state/options.js';

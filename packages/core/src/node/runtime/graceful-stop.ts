@@ -1,7 +1,5 @@
-import type { StopOptions } from '@raft/base';
-import { RaftError } from '@raft/base';
-import type { Holdings } from '@raft/base/helpers';
-import { toNumber } from '@raft/base/helpers';
+import { RaftError, type StopOptions } from '@raft/base';
+import { type Holdings, toNumber } from '@raft/base/helpers';
 import { announceStop, concernsLeader, departureMsOf } from './announce-stop.js';
 import { drain } from './drain.js';
 import type { Parts } from './parts.js';

@@ -1,5 +1,4 @@
-import type { Clock, Timer } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Clock, RaftError, type Timer } from '@raft/base';
 import type { Parts } from './parts.js';
 
 /** The limits of the last snapshot in a stop without `timeoutMs`: in all, and without progress. */

@@ -1,5 +1,4 @@
-import type { Transport, TransportContext } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { RaftError, type Transport, type TransportContext } from '@raft/base';
 import { ignoringFailure } from '../../util/release.js';
 import { unlessAborted } from '../../util/unless-aborted.js';
 

@@ -1,5 +1,4 @@
-import type { Clock, FailedCalls } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Clock, type FailedCalls, RaftError } from '@raft/base';
 import type { Observers } from '../loop/observers.js';
 import { Histogram } from './histogram.js';
 import { RecentSeconds } from './recent-seconds.js';

@@ -1,5 +1,4 @@
-import type { Clock, FinishedRead } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Clock, type FinishedRead, RaftError } from '@raft/base';
 import type { Observers } from '../loop/observers.js';
 
 /** Returns `answer` itself, and reports the read to observers when it settles. */

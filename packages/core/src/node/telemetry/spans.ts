@@ -1,5 +1,4 @@
-import type { ObservedSpan, SpanAttributes, SpanEnd } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type ObservedSpan, RaftError, type SpanAttributes, type SpanEnd } from '@raft/base';
 import type { Emitter } from '@raft/base/helpers';
 import type { Observers } from '../loop/observers.js';
 

@@ -1,5 +1,4 @@
-import type { ApplyOptions, ApplyResult, Random } from '@raft/base';
-import { isIndeterminate, RaftError } from '@raft/base';
+import { type ApplyOptions, type ApplyResult, isIndeterminate, RaftError, type Random } from '@raft/base';
 import { SequenceWindow } from '@raft/base/helpers';
 import { sequenceLimit } from '../../log/session-entry.js';
 import { memoryIsShort, neverProposed, overloaded } from '../loop/error-factories.js';

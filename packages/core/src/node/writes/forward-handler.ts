@@ -1,5 +1,4 @@
-import type { ProposeRequest, Sender } from '@raft/base';
-import { EntryType, RaftError } from '@raft/base';
+import { EntryType, type ProposeRequest, RaftError, type Sender } from '@raft/base';
 import { fenced, memoryIsShort, notLeader, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';

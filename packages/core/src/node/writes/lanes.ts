@@ -1,5 +1,4 @@
-import type { Timer } from '@raft/base';
-import { LeadershipLostError, type RaftError } from '@raft/base';
+import { LeadershipLostError, type RaftError, type Timer } from '@raft/base';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { type ApplyCall, unsettled } from './apply-call.js';
 import { type Forwarded, Forwarder } from './forwarder.js';

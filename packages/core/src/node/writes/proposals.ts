@@ -1,5 +1,4 @@
-import type { ApplyOptions, CallOptions, ProposeResponse } from '@raft/base';
-import { RaftError, type RaftErrorJson } from '@raft/base';
+import { type ApplyOptions, type CallOptions, type ProposeResponse, RaftError, type RaftErrorJson } from '@raft/base';
 import type { Time } from '../../consensus/state/options.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import { leaderElsewhere, neverProposed, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';

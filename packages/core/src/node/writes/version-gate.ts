@@ -1,6 +1,5 @@
 import { RaftError } from '@raft/base';
-import type { CommandNeeds } from '@raft/base/helpers';
-import { wholeMachine } from '@raft/base/helpers';
+import { type CommandNeeds, wholeMachine } from '@raft/base/helpers';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ApplyCall } from './apply-call.js';
 

@@ -1,5 +1,4 @@
-import type { Clock, HealthFinding, HealthProbe } from '@raft/base';
-import { RaftError } from '@raft/base';
+import { type Clock, type HealthFinding, type HealthProbe, RaftError } from '@raft/base';
 import type { LostTime } from '@raft/base/helpers';
 import { healthCheckKey } from '../../../disk/keys.js';
 import { backupAdvice } from '../../../util/advice.js';
