@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { runProgram } from '../../services/index.mjs';
+import { install } from '../../services/install.mjs';
 
 const chart = 'deploy/helm/raft';
 
@@ -16,6 +17,7 @@ async function statefulSetOf(checkout, flags) {
 
 /** @param {string} old a built checkout */
 export async function upgradeChart(old) {
+  await install('helm');
   const line = /^helm upgrade .*image\.tag.*$/m.exec(
     readFileSync(join(root, 'docs/guides/kubernetes.md'), 'utf8'),
   )?.[0];
