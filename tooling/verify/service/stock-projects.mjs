@@ -63,6 +63,8 @@ export async function stockNest(site, { version, type, major }) {
   await project.run(`npx -y @nestjs/cli@${version} new app -p npm --skip-install --skip-git ${flags} </dev/null`);
   cpSync(join(project.folder, 'app'), project.folder, { recursive: true });
   rmSync(join(project.folder, 'app'), { recursive: true });
+  // Nothing here runs the template's linter, whose newest versions need not fit together.
+  await project.run('npm pkg delete devDependencies.oxlint devDependencies.oxlint-tsgolint');
   const compilers = version < 12 ? '@swc/jest @swc/core' : '';
   await project.run(`${printedLines('by hand').trim()} ./vendor/raft-nestjs-*.tgz ${compilers}`);
   if (major === 20) linkDriver(project);
