@@ -11,7 +11,7 @@ import { temporaryDirectory } from './support/files.js';
 
 const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
 
-/** A project that has only the built config and core packages installed. */
+/** A project that has only the built config package and its dependencies installed. */
 async function project(): Promise<string> {
   const directory = temporaryDirectory();
   const modules = join(directory, 'node_modules');
@@ -19,7 +19,7 @@ async function project(): Promise<string> {
   for (const part of ['package.json', 'dist']) {
     await cp(join(packageDirectory, part), join(modules, '@raft/config', part), { recursive: true });
   }
-  for (const name of ['@raft/core', 'yaml', 'zod']) {
+  for (const name of ['@raft/base', '@raft/core', 'yaml', 'zod']) {
     await symlink(await realpath(join(packageDirectory, 'node_modules', name)), join(modules, name), 'junction');
   }
   return directory;
