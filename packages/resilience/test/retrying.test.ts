@@ -140,6 +140,7 @@ it.each([
   ['at once', (callback) => callback()],
   ['in a microtask', (callback) => queueMicrotask(callback)],
 ])('skips its delays if a test has stubbed setTimeout to call back %s', async (_, stub) => {
+  vi.useRealTimers();
   const timers = vi.spyOn(globalThis, 'setTimeout');
   // A pause that sets its timer again must fail the test, and not spin.
   timers.mockImplementation((callback) => void (timers.mock.calls.length < 100 && stub(callback)));
