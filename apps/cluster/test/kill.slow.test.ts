@@ -151,7 +151,7 @@ async function compare(cluster: LocalCluster, acknowledged: ReadonlyMap<string, 
 
 async function allOf(url: string): Promise<Map<string, unknown>> {
   const held = new Map<string, unknown>();
-  for (let after: string | null = ''; after !== null; ) {
+  for (let after: string | null = ''; after !== null;) {
     const page = (await getJson(`${url}/kv?limit=1000&consistency=local&after=${encodeURIComponent(after)}`)) as KvPage;
     for (const { key, value } of page.entries) held.set(key, value);
     after = page.next;

@@ -1,5 +1,5 @@
 /** How every button and dialog runs its action: once, visibly, and with an outcome that reaches the user. */
-import type { ComponentChildren, JSX, VNode } from 'preact';
+import type { ButtonHTMLAttributes, ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf, Rejection } from './api.js';
 import { useSession } from './context.js';
@@ -52,7 +52,7 @@ export function useRunning(): Running {
 }
 
 export interface ActionButtonProps
-  extends Pick<JSX.ButtonHTMLAttributes<HTMLButtonElement>, 'type' | 'class' | 'aria-label'> {
+  extends Pick<ButtonHTMLAttributes<HTMLButtonElement>, 'type' | 'class' | 'aria-label'> {
   /** Why it is disabled. */
   readonly blocked: string | null;
   /** It ignores clicks for now, because an action runs or has only just begun. */

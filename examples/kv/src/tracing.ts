@@ -1,11 +1,13 @@
 import { context, propagation, ROOT_CONTEXT, SpanKind, trace } from '@opentelemetry/api';
+import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
+import { W3CTraceContextPropagator } from '@opentelemetry/core';
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
-import { BatchSpanProcessor, NodeTracerProvider, type SpanExporter } from '@opentelemetry/sdk-trace-node';
+import { BatchSpanProcessor, type SpanExporter, TracerProvider } from '@opentelemetry/sdk-trace';
 import type { Logger } from '@raft/core';
 import type { RequestHandler } from 'express';
 
 /** Sends spans to `OTEL_EXPORTER_OTLP_ENDPOINT`, or else to the log. */
-export function startTracing(logger: Logger): NodeTracerProvider {
+export function startTracing(logger: Logger): TracerProvider {
   const toLog: SpanExporter = {
     export(spans, done) {
       for (const span of spans) logger.info({ span: span.name, traceId: span.spanContext().traceId }, 'span');
@@ -14,9 +16,11 @@ export function startTracing(logger: Logger): NodeTracerProvider {
     async shutdown() {},
   };
   const exporter = process.env.OTEL_EXPORTER_OTLP_ENDPOINT ? new OTLPTraceExporter({ timeoutMillis: 1_000 }) : toLog;
-  const processor = new BatchSpanProcessor(exporter, { scheduledDelayMillis: 200 });
-  const provider = new NodeTracerProvider({ spanProcessors: [processor] });
-  provider.register();
+  const processor = new BatchSpanProcessor({ exporter, scheduledDelayMillis: 200 });
+  const provider = new TracerProvider({ spanProcessors: [processor] });
+  context.setGlobalContextManager(new AsyncLocalStorageContextManager());
+  propagation.setGlobalPropagator(new W3CTraceContextPropagator());
+  trace.setGlobalTracerProvider(provider);
   return provider;
 }
 

@@ -55,7 +55,7 @@ export class EtcdSource {
   }
 
   async *pages(revision: number): AsyncGenerator<readonly IKeyValue[], void> {
-    for (let { key } = this.#range, more = true; more; ) {
+    for (let { key } = this.#range, more = true; more;) {
       const page = await this.#answer(this.#client.kv.range({ ...this.#range, key, revision, limit: pageKeys }));
       const last = page.kvs.at(-1);
       if (last === undefined) return;

@@ -122,7 +122,7 @@ async function copyOf(original: Storage): Promise<Storage> {
   const copy = memoryStorage();
   await Promise.all([original.open(), copy.open()]);
   try {
-    for (let from: Uint8Array = Uint8Array.of(0); ; ) {
+    for (let from: Uint8Array = Uint8Array.of(0); ;) {
       const records = await original.getRange(from, Uint8Array.of(255), { limit: 64 });
       if (records.length === 0) return copy;
       await copy.batch(records.map(({ key, value }) => ({ type: 'set', key, value })));

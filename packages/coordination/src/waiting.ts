@@ -109,7 +109,7 @@ export async function unlessStopped<T>({ holdings }: Kv, step: Promise<T>): Prom
 /** Repeats background work until the signal aborts, ignoring errors. Backs off while the work keeps ending quickly. */
 export async function repeatUntil(signal: AbortSignal, clock: Clock, work: () => Promise<unknown>): Promise<void> {
   const backoff = new Backoff(clock, { firstMs: 100, maxMs: 10_000 });
-  for (let pauseMs = 0; !signal.aborted; ) {
+  for (let pauseMs = 0; !signal.aborted;) {
     const startedAt = clock.now();
     await work().catch(() => {});
     if (clock.now() - startedAt > 2 * pauseMs) backoff.reset();

@@ -1,11 +1,6 @@
 /** Any JSON value. */
 export type JsonValue =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly JsonValue[]
-  | { readonly [name: string]: JsonValue };
+  null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
 /**
  * `T` if all its fields are JSON. An interface has no index signature, so it is never a `JsonValue`; it is checked
@@ -20,8 +15,7 @@ type JsonField<T> = T extends JsonValue | undefined ? T : T extends (...args: ne
  * also bytes and a `T` whose fields are JSON, such as an interface.
  */
 export type KvInput<V, T> =
-  | V
-  | (Accepting<V> extends Accepting<JsonValue> ? Uint8Array | (T & Exclude<JsonField<T>, undefined>) : never);
+  V | (Accepting<V> extends Accepting<JsonValue> ? Uint8Array | (T & Exclude<JsonField<T>, undefined>) : never);
 
 /**
  * Like `KvInput`, for the steps of a transaction. Each has a type of its own, so the fields of an object are checked

@@ -1,11 +1,11 @@
 import { ProxyTracerProvider, trace } from '@opentelemetry/api';
-import { AlwaysOffSampler, NodeTracerProvider } from '@opentelemetry/sdk-trace-node';
+import { AlwaysOffSampler, TracerProvider } from '@opentelemetry/sdk-trace';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Sum } from '../../../tooling/vitest/sum.ts';
 
 const key = Symbol.for('opentelemetry.js.api.1');
-const registerSdk = () => trace.setGlobalTracerProvider(new NodeTracerProvider({ sampler: new AlwaysOffSampler() }));
+const registerSdk = () => trace.setGlobalTracerProvider(new TracerProvider({ sampler: new AlwaysOffSampler() }));
 
 let warnings: string[];
 let tools: typeof import('../src/index.js') & typeof import('../src/internal.js');

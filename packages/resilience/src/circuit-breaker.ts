@@ -147,7 +147,8 @@ export class CircuitBreaker {
 
   private lastFailure(): Error {
     const failure = this.policy.lastFailure;
-    return failure !== undefined && 'error' in failure ? failure.error : new Error('no response');
+    const error = failure !== undefined && 'error' in failure ? failure.error : 'no response';
+    return error instanceof Error ? error : new Error(String(error));
   }
 
   private unavailable(): RaftError {

@@ -40,7 +40,7 @@ export async function retrying<T>(work: (attempt: Attempt) => T | Promise<T>, op
   const backoff = new Backoff(options);
   const deadline = performance.now() + timeoutMs;
   let delayMs = 0;
-  const shouldRetry = (error: Error): boolean => {
+  const shouldRetry = (error: unknown): boolean => {
     if (!isRetryable(error)) return false;
     const askedMs = retryAfterMs(error);
     delayMs = Math.max(backoff.next(), askedMs);

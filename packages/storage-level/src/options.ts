@@ -39,8 +39,7 @@ export type LevelEngineName = 'leveldb' | 'rocksdb';
 
 /** Where the records are stored: a directory, or a user-supplied database. */
 export type LevelPlace =
-  | { readonly path: string; readonly engine: LevelEngineName }
-  | { readonly database: LevelDatabase };
+  { readonly path: string; readonly engine: LevelEngineName } | { readonly database: LevelDatabase };
 
 /** The options with defaults, checked. */
 export interface LevelSettings {

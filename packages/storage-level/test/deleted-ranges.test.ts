@@ -12,7 +12,7 @@ const tablesWith = (keys) => ({
 async function sliceSizes(prefix) {
   const tables = tablesWith(Array.from({ length: 100 }, (_, index) => `${prefix}${1000 + index}`));
   const sizes = [];
-  for (let rest = range('l', 'm'); !isEmpty(rest); ) {
+  for (let rest = range('l', 'm'); !isEmpty(rest);) {
     const slice = await firstSlice(tables, rest, 20);
     sizes.push(await tables.bytesIn(slice));
     rest = { start: slice.end, end: rest.end };

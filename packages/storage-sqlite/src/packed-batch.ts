@@ -34,7 +34,7 @@ export function isIntact(packed: Buffer): boolean {
 /** The records of an intact batch, as views into it. */
 export function unpack(packed: Buffer): KeyValue[] {
   const records: KeyValue[] = [];
-  for (let at = 0; at < packed.length - sumBytes; ) {
+  for (let at = 0; at < packed.length - sumBytes;) {
     const keyAt = at + lengthsBytes;
     const valueAt = keyAt + packed.readUInt16LE(at);
     at = valueAt + packed.readUInt16LE(at + 2);

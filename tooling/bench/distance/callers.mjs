@@ -35,7 +35,7 @@ export function callerMethods(store) {
   /** @param {Calls} calls */
   async function keepCalling({ operation, isConcurrent }) {
     const calls = [];
-    for (let dueAt = performance.now(); isCalling; ) {
+    for (let dueAt = performance.now(); isCalling;) {
       const call = timeCall(operation);
       calls.push(call);
       dueAt -= (1_000 * Math.log(1 - Math.random())) / callsPerSecond;

@@ -65,7 +65,7 @@ export async function startMetered(root) {
   }
   /** Waits until the watchers and waiters that an operation has woken are at rest. */
   async function settled() {
-    for (let before = -1; before !== counts.bytes; ) {
+    for (let before = -1; before !== counts.bytes;) {
       before = counts.bytes;
       for (let i = 0; i < 10; i++) await turn();
     }

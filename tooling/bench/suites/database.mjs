@@ -161,7 +161,7 @@ async function compareRates(sqlite, memory, { folder, quick, rounds, windowMs })
     };
   };
   for (const members of [sqlite, memory]) {
-    for (let warmUp = quick ? 1 : 30_000; warmUp > 0; ) warmUp -= (await window(members)).operations;
+    for (let warmUp = quick ? 1 : 30_000; warmUp > 0;) warmUp -= (await window(members)).operations;
   }
   const pairs = [];
   while (pairs.length < rounds) pairs.push({ ours: await window(sqlite), base: await window(memory) });

@@ -29,7 +29,7 @@ export async function bundle(path, manifest) {
     external: (id) => id.endsWith('.cjs') || !isEmbedded(id),
     makeAbsoluteExternalsRelative: true,
     resolve: { mainFields: ['module', 'main'] },
-    transform: { target: 'es2023' },
+    transform: { target: 'es2025' },
     write: false,
     output: {
       dir: dist,

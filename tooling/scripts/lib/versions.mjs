@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import applyReleasePlan from '@changesets/apply-release-plan';
-import { read as readConfig } from '@changesets/config';
-import getReleasePlan from '@changesets/get-release-plan';
+import { applyReleasePlan } from '@changesets/apply-release-plan';
+import { readConfig } from '@changesets/config';
+import { getReleasePlan } from '@changesets/get-release-plan';
 import { getPackages } from '@manypkg/get-packages';
 import { packages, publishedRange } from './packages.mjs';
 import { inPublishingOrder } from './publishing.mjs';
@@ -20,22 +20,13 @@ function rangesOf(name) {
   return { ...manifest?.dependencies, ...manifest?.peerDependencies };
 }
 
-/**
- * Gives each of `packages` its next version. Changesets makes it a major one if it needs the next version of a peer.
- * Below 1.0.0 a minor version says the same, so a package gets there only by a changeset of its own.
- */
+/** Gives each of `packages` its next version. */
 export async function planVersions() {
   const plan = await getReleasePlan(root);
-  const requested = plan.changesets.flatMap(({ releases }) => releases);
-  for (const release of plan.releases) {
-    const isRequested = requested.some(({ name, type }) => groupOf(release.name).includes(name) && type === 'major');
-    if (release.type === 'major' && release.oldVersion.startsWith('0.') && !isRequested)
-      Object.assign(release, minorAfter(release.oldVersion));
-  }
   followMinorVersions(plan.releases);
   for (const release of plan.releases) {
     const source = packages.get(release.name);
-    if (source !== undefined) source.manifest.version = release.newVersion;
+    if (source !== undefined && release.newVersion !== undefined) source.manifest.version = release.newVersion;
   }
   return plan;
 }
@@ -73,7 +64,9 @@ function minorAfter(version) {
 export async function applyVersions(plan) {
   const workspace = await getPackages(root);
   const changesets = [...plan.changesets, ...newRequirements(plan.releases)];
-  await applyReleasePlan({ ...plan, changesets }, workspace, await readConfig(root, workspace));
+  // `planVersions` has rejected an invalid configuration.
+  const { config } = await readConfig(root, workspace);
+  await applyReleasePlan({ ...plan, changesets }, workspace, config);
   for (const source of packages.values()) writeRanges(source);
   updateLockfile();
   copyVersion('@raft/core', 'package.json', /(?<="version": ")[^"]+/);

@@ -87,7 +87,7 @@ serve({
   async round(round) {
     const paced = sleep(part === 'postgres' ? postgresRoundMs : 0);
     const node = await member;
-    for (let bytes = 0; bytes < logBytesPerRound; ) {
+    for (let bytes = 0; bytes < logBytesPerRound;) {
       const commands = Array.from({ length: 64 }, () => random.bytes(1 + random.below(2 ** (8 + random.below(9)))));
       await Promise.all(commands.map((command) => node.apply(command, patiently)));
       written += commands.length;

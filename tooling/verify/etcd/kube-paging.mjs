@@ -23,7 +23,7 @@ export const kubePaging = () =>
       await adminRequest(server, 'POST', `${other}`, object('large', ''));
       const seen = [];
       let writes = 0;
-      for (let token = ''; token !== undefined; ) {
+      for (let token = ''; token !== undefined;) {
         const page = JSON.parse(await adminRequest(server, 'GET', `${listed}?limit=${pageSize}&continue=${token}`));
         for (const { metadata, data } of page.items) seen.push(`${metadata.name} ${data.text}`);
         token = page.metadata.continue;

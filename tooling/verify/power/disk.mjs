@@ -37,7 +37,7 @@ function* intervalsOf(log) {
   let writes = [];
   /** @type {{ step: string }[]} */
   let states = [];
-  for (let offset = sectorBytes; offset < log.length; ) {
+  for (let offset = sectorBytes; offset < log.length;) {
     const [sector = 0, sectors = 0, kind = 0] = [0, 8, 16].map((field) => Number(log.readBigUInt64LE(offset + field)));
     const at = sector * sectorBytes;
     const data = log.subarray(offset + sectorBytes).subarray(0, kind & flags.discard ? 0 : sectors * sectorBytes);

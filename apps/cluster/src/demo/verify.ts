@@ -41,7 +41,7 @@ export async function verifyNode(
   let rows = 0;
   let found = 0;
   let different = 0;
-  for (let after: string | null = ''; after !== null; ) {
+  for (let after: string | null = ''; after !== null;) {
     const query: string = new URLSearchParams({
       prefix: cityPrefix,
       after,

@@ -16,7 +16,7 @@ export function deletePrefix(prefix: string, count: number): Change {
     async run() {
       let deleted = 0;
       // Each part starts where the previous one ended, so keys that others write again do not prolong it.
-      for (let start: string | undefined = prefix; start !== undefined; ) {
+      for (let start: string | undefined = prefix; start !== undefined;) {
         const query: object = { type: 'range', prefix, start, limit: keysPerPart, values: 'none' };
         const { next }: Page = (await post<{ value: Page }>('read', { query })).value;
         const end: string | undefined = next === null ? undefined : `${next}\0`;

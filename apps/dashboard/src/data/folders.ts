@@ -29,7 +29,7 @@ export async function listing(
 ): Promise<Listing> {
   const rows: Row[] = [];
   let start = from ?? prefix;
-  for (let limit = pageSize + 1; ; ) {
+  for (let limit = pageSize + 1; ;) {
     const page = await read({ type: 'range', prefix, start, limit });
     for (const entry of page.entries) {
       if (entry.key < start) continue;

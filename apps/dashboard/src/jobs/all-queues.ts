@@ -16,7 +16,7 @@ interface QueuePage {
 /** The queues that the caller may read, in all namespaces, in the order of their prefixes. */
 export async function allQueues(read: Read): Promise<ListedQueue[]> {
   const found: ListedQueue[] = [];
-  for (let after: string | null = ''; after !== null; ) {
+  for (let after: string | null = ''; after !== null;) {
     const page: QueuePage = await read({ type: 'queue', read: 'queues', nested: true, now: Date.now(), after });
     for (const status of page.queues) {
       found.push({ status, queue: { queue: status.name, namespace: status.namespace } });

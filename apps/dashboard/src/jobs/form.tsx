@@ -59,11 +59,11 @@ export function FormDialog<Name extends string>({
     Object.fromEntries(all.map(([name, { initial = '' }]) => [name, String(initial)])) as Record<Name, string>,
   );
   const blocked = whyNotWrite(useSession(), keysOf(queue));
-  const control = ([name, { label, initial: _, ...attributes }]: [Name, Field]): VNode => {
+  const control = ([name, { label, initial: _, type, ...attributes }]: [Name, Field]): VNode => {
     const onInput = ({ currentTarget: { value } }: { currentTarget: { value: string } }): void =>
       setValues((last) => ({ ...last, [name]: value }));
     const bound = { value: values[name], onInput };
-    if (attributes.type === 'json') {
+    if (type === 'json') {
       return (
         <label key={name}>
           {label}
@@ -74,7 +74,7 @@ export function FormDialog<Name extends string>({
     return (
       <label key={name}>
         {label}
-        <input {...attributes} {...bound} />
+        <input {...(type && { type })} {...attributes} {...bound} />
       </label>
     );
   };

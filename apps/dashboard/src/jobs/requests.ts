@@ -72,7 +72,7 @@ export async function act(queue: QueueRef, action: object): Promise<Outcome> {
 export async function actOnAll(queue: QueueRef, action: object): Promise<number> {
   let done = 0;
   let total = Infinity;
-  for (let after: string | undefined; done < total; ) {
+  for (let after: string | undefined; done < total;) {
     const { count = 0, left = 0, next } = await act(queue, { ...action, after });
     done += count;
     after = next;

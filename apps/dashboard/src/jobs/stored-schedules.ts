@@ -47,7 +47,7 @@ export async function storedSchedules(
     const query = { type: 'queue', read: 'schedules', ...queue, limit: pageSize + 1 };
     const found: StoredSchedule[] = [];
     // Large values end a response early.
-    for (let next: string | null = after; next !== null && found.length <= pageSize; ) {
+    for (let next: string | null = after; next !== null && found.length <= pageSize;) {
       const page: SchedulePage<unknown> = await read({ ...query, after: next });
       found.push(...page.schedules.filter(({ id }) => id.startsWith(idStart)));
       next = page.next?.startsWith(idStart) ? page.next : null;

@@ -46,7 +46,7 @@ const read: Read = async (query) =>
 
 async function cronKeys(): Promise<Entry[]> {
   const entries: Entry[] = [];
-  for (let after: string | null = ''; after !== null; ) {
+  for (let after: string | null = ''; after !== null;) {
     const page: Page = await read({ type: 'queue', read: 'recipes', kind: 'cron', limit: 1_000, after });
     entries.push(...page.entries);
     after = page.next;

@@ -49,7 +49,7 @@ export class DatabaseFile {
     try {
       this.db.exec('PRAGMA wal_checkpoint(TRUNCATE); PRAGMA wal_autocheckpoint = 0');
       const buffer = Buffer.allocUnsafe(chunkBytes);
-      for (let position = 0; this.#reader === reader; ) {
+      for (let position = 0; this.#reader === reader;) {
         const { bytesRead } = await promisify(fs.read)(this.#descriptor!, buffer, 0, buffer.length, position);
         if (bytesRead === 0 && this.#reader === reader) return;
         position += bytesRead;

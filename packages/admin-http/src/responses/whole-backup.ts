@@ -24,7 +24,7 @@ export function wholeBackup(): TransformStream<Uint8Array, Uint8Array> {
   };
   return new TransformStream({
     transform(chunk, controller) {
-      for (let at = 0; state !== 'done' && at < chunk.length; ) {
+      for (let at = 0; state !== 'done' && at < chunk.length;) {
         const skipped = Math.min(dataLeft, chunk.length - at);
         dataLeft -= skipped;
         at += skipped;

@@ -219,12 +219,7 @@ export interface FormationMessage {
 
 /** All messages between nodes. */
 export type Message =
-  | ConsensusMessage
-  | ProposeRequest
-  | ProposeResponse
-  | CallRequest
-  | CallResponse
-  | FormationMessage;
+  ConsensusMessage | ProposeRequest | ProposeResponse | CallRequest | CallResponse | FormationMessage;
 
 export type MessageType = Message['type'];
 

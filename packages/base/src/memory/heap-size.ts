@@ -14,7 +14,7 @@ export function heapSizeWithoutGaps(value: unknown): number {
 function sizeOf(value: unknown, bytesPerSlot: number): number {
   let bytes = 0;
   // A client chooses the depth, so this does not recurse.
-  for (const rest = [value]; rest.length > 0; ) {
+  for (const rest = [value]; rest.length > 0;) {
     const next = rest.pop();
     if (typeof next === 'string') bytes += 24 + next.length;
     else if (typeof next !== 'object' || next === null) bytes += 16;

@@ -6,8 +6,7 @@ import { mask } from '../values/secret.js';
 
 /** The text of a file, or what is wrong with it. */
 export type Reading =
-  | { readonly text: string; readonly problem?: undefined }
-  | { readonly text?: undefined; readonly problem: string };
+  { readonly text: string; readonly problem?: undefined } | { readonly text?: undefined; readonly problem: string };
 
 interface Version {
   readonly stamp: string | undefined;

@@ -1,10 +1,5 @@
 import { trace } from '@opentelemetry/api';
-import {
-  InMemorySpanExporter,
-  NodeTracerProvider,
-  type ReadableSpan,
-  SimpleSpanProcessor,
-} from '@opentelemetry/sdk-trace-node';
+import { InMemorySpanExporter, type ReadableSpan, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 import type { LoggingConfig, MetricsConfig, TracingConfig } from '@raft/config';
 import { expect } from 'vitest';
 import { type Line, recordingLogger } from '../../../../tooling/vitest/recording-logger.ts';
@@ -67,7 +62,7 @@ export const metrics: Observations<MetricsConfig> = {
 /** The spans of a node that is elected and applies ten commands. */
 async function spansWith(tracing: TracingConfig): Promise<ReadableSpan[]> {
   const exporter = new InMemorySpanExporter();
-  const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  const provider = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] });
   trace.setGlobalTracerProvider(provider);
   try {
     const cluster = await Cluster.of(1, { observability: { tracing: { enabled: true, ...tracing } } });

@@ -67,7 +67,7 @@ export class Schedule {
    */
   latest(tick: number, time: number): number {
     let found = tick;
-    for (let bound = time; this.after(found) <= bound; ) {
+    for (let bound = time; this.after(found) <= bound;) {
       const middle = Math.floor((found + bound) / 2);
       const next = this.after(middle);
       if (next <= bound) found = next;

@@ -55,7 +55,7 @@ export class Zone {
     const before = this.#offsetAt(start);
     const after = this.#offsetAt(end);
     let changeAt = end;
-    for (let earlier = start; before !== after && changeAt - earlier > 1_000; ) {
+    for (let earlier = start; before !== after && changeAt - earlier > 1_000;) {
       const middle = Math.floor((earlier + changeAt) / 2_000) * 1_000;
       if (this.#offsetAt(middle) === before) earlier = middle;
       else changeAt = middle;

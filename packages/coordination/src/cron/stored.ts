@@ -19,17 +19,7 @@ import type { Gap } from './gaps.js';
 import type { CronRun } from './types.js';
 
 type Part =
-  | 'tick'
-  | 'running'
-  | 'last'
-  | 'failure'
-  | 'state'
-  | 'since'
-  | 'control'
-  | 'request'
-  | 'doubt'
-  | 'runs'
-  | 'failures';
+  'tick' | 'running' | 'last' | 'failure' | 'state' | 'since' | 'control' | 'request' | 'doubt' | 'runs' | 'failures';
 
 export type Step = KvOperation<NonNullable<unknown> | null>;
 

@@ -6,8 +6,7 @@ import { reduceError, toLogger } from '@raft/base/helpers';
  * has registered under the same id, and its registration was left alone.
  */
 export type Renewal =
-  | { readonly state: 'renewed' | 'replaced' }
-  | { readonly state: 'restored'; readonly cause: string };
+  { readonly state: 'renewed' | 'replaced' } | { readonly state: 'restored'; readonly cause: string };
 
 /** The requests that maintain one registration. The keeper makes one call at a time, so each needs a timeout. */
 export interface Registrar {

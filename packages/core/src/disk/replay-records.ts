@@ -55,7 +55,7 @@ export async function readReplayRecords(storage: Storage, log: RaftLog): Promise
   let found: ReplayRecord[] | null = null;
   const after = log.snapshot?.index ?? 0;
   try {
-    for (let start: Uint8Array = replayKey(0); ; ) {
+    for (let start: Uint8Array = replayKey(0); ;) {
       const page = await storage.getRange(start, replayEnd, { limit: pageRecords });
       for (const { value } of page) {
         const record = decodeRecord<StoredReplayRecord>(value);

@@ -44,7 +44,7 @@ export async function inspectLog(storage: Storage, from: number, end: number): P
 /** The last configuration in the intact records from entry `from` on, whatever gaps they have. */
 export async function lastConfigurationFrom(storage: Storage, from: number): Promise<Configuration | undefined> {
   let found: Configuration | undefined;
-  for (let next = from; ; ) {
+  for (let next = from; ;) {
     const records = await readPage(storage, logKey(next));
     for (const { key, value } of records) {
       const block = decoded(key, value);
@@ -71,7 +71,7 @@ async function readPage(storage: Storage, start: Uint8Array): Promise<KeyValue[]
     if (corruptKey(error) === null) throw error;
   }
   const records: KeyValue[] = [];
-  for (let from = start; records.length < pageRecords; ) {
+  for (let from = start; records.length < pageRecords;) {
     const record = await readOne(storage, from, logEnd);
     if (record === undefined) break;
     records.push(record);

@@ -42,7 +42,7 @@ function planUpsert(ops: readonly SetOp[], from: number, rows: number): SqlStep 
 /** The statements for a batch. Consecutive `set` operations share one, which halves their cost. */
 export function planSql(ops: readonly BatchOp[]): SqlStep[] {
   const steps: SqlStep[] = [];
-  for (let at = 0; at < ops.length; ) {
+  for (let at = 0; at < ops.length;) {
     const op = ops[at]!;
     if (op.type === 'set') {
       const rows = rowsAtOnce(setsFrom(ops, at));

@@ -11,7 +11,7 @@ export async function* chunksOf(stream: AsyncIterable<Uint8Array>, chunkBytes: n
     if (!isUint8Array(part)) {
       throw new TypeError('snapshot() must yield Uint8Array or Buffer values: convert others with Buffer.from()');
     }
-    for (let from = 0; from < part.length; ) {
+    for (let from = 0; from < part.length;) {
       const taken = part.subarray(from, from + chunkBytes - bytes);
       chunk ??= Buffer.allocUnsafe(chunkBytes);
       chunk.set(taken, bytes);

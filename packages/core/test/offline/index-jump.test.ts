@@ -24,8 +24,9 @@ class Watched extends Counter {
     this.#notify();
   }
 
-  openWatch(_, { from, notify }) {
+  openWatch(_, { from: first, notify }) {
     this.#notify = notify;
+    let from = first;
     const take = () => {
       const events = this.seen.filter((index) => index >= from);
       from = (events.at(-1) ?? from - 1) + 1;

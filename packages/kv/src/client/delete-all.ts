@@ -55,7 +55,7 @@ async function* deleteParts(node: KvNode, keys: KvKeys, call: CallOptions): Asyn
   const parts = new PartSize(keysPerPart);
   // Delete the range in batches. Each batch starts after the last key of the previous batch, so the loop does not
   // return to keys that other clients recreate.
-  for (let rest = keys, isDone = false; !isDone; ) {
+  for (let rest = keys, isDone = false; !isDone;) {
     yield await parts.fit(async (limit) => {
       const { next } = (await query<KvPage>(node, { ...rest, type: 'range', limit, values: 'none' }, call)).value;
       const part = await deleteRange(next === null ? rest : { ...rest, end: keyAfter(next) });

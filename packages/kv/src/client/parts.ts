@@ -47,7 +47,7 @@ export class PartSize {
 /** Writes all items in order: in one call of `write` if they fit, and otherwise in several. */
 export async function writeInParts<T>(items: readonly T[], write: (part: T[]) => Promise<unknown>): Promise<void> {
   const parts = new PartSize(items.length);
-  for (let done = 0; done < items.length; ) {
+  for (let done = 0; done < items.length;) {
     done += await parts.fit((size) => write(items.slice(done, done + size)).then(() => size));
   }
 }

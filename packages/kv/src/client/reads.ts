@@ -41,7 +41,7 @@ function resultAt<A>(node: KvNode, asked: KvQuery, options: KvReadOptions | unde
 }
 
 export async function* allLeases(node: KvNode, options: ReadOptions | undefined): AsyncGenerator<ListedLease, void> {
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const { value: page } = await query<ListedLease[]>(node, { type: 'leases', after }, options);
     if (page.length === 0) return;
     yield* page;

@@ -98,7 +98,7 @@ async function listing<V>(
   // for that.
   if (first.next === null) await query(node, countOfNothing, local);
   const events: KvEvent<V>[] = [];
-  for (let page = first; ; ) {
+  for (let page = first; ;) {
     for (const { key, value, version } of page.entries.map(fromWire)) events.push({ type: 'put', key, value, version });
     if (page.next === null) return { events, index };
     page = (await query<KvPage<V>>(node, { ...range, after: page.next, revision: index }, local)).value;

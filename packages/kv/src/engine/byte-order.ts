@@ -29,7 +29,7 @@ export class IndexedByteOrder implements ByteOrder {
   *scan(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void> {
     const index = { view: this.#byBytes, earlier: yield* byBytesOf(state.earlier, meter) };
     const { start: first, end } = storedRange(range);
-    for (let start: string | null = first; start !== null; ) {
+    for (let start: string | null = first; start !== null;) {
       let run: KeyRange | undefined;
       for (const pair of pairsOf(state, { start, end }, false)) {
         run = pair === null ? undefined : runOf(pair[0]);

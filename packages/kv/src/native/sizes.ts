@@ -43,7 +43,7 @@ export function* sizesUnder(map: Pick<ReadableMap, 'store' | 'queues'>, prefix: 
   const meter = new Meter(null);
   const largest = new Largest();
   let part: SizePart | undefined;
-  for (let from: string | null = prefix; from !== null; ) {
+  for (let from: string | null = prefix; from !== null;) {
     const pairs = view.entries(from);
     from = null;
     for (const [key, record] of pairs) {

@@ -15,7 +15,7 @@ export function storedKey(byteString: string): string {
   const bytes = Buffer.from(byteString, 'latin1');
   if (isUtf8(bytes)) return bytes.toString();
   let key = '';
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const first = bytes[at]!;
     const sequence = bytes.subarray(at, at + (first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4));
     const isValid = isUtf8(sequence);

@@ -6,7 +6,7 @@ import type { KvPage, KvStateMachine } from '../../src/index.ts';
 function allPages(machine: KvStateMachine, prefix: string, limit: number): { keys: string[]; pages: number } {
   const keys: string[] = [];
   let pages = 0;
-  for (let after: string | null = ''; after !== null; ) {
+  for (let after: string | null = ''; after !== null;) {
     const page: KvPage = machine.query({ type: 'range', prefix, after, limit });
     expect(page.entries.length).toBeLessThanOrEqual(limit);
     expect(page.next === null || page.next === page.entries.at(-1)?.key).toBe(true);

@@ -82,7 +82,7 @@ export class Thread extends EventEmitter<Events> {
   send(message: ToThread, port?: MessagePort): void {
     if (this.#isStopping) return port?.close();
     const worker = this.#worker ?? this.#start();
-    worker.postMessage({ hostTime: sharedNow(), ...message } satisfies Stamped, port && [port]);
+    worker.postMessage({ hostTime: sharedNow(), ...message } satisfies Stamped, port ? [port] : []);
   }
 
   /** Resolves when the thread has loaded its modules, or has ended. */
@@ -104,7 +104,7 @@ export class Thread extends EventEmitter<Events> {
       this.#isStopping = true;
       // A thread that is still loading reads no messages, and has not opened the store.
       if (!this.#isOnline && this.#worker instanceof Worker) void this.#worker.terminate();
-      else this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
+      else this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread, []);
       this.#worker?.ref();
       this.#abandonIfSilent();
     }

@@ -10,12 +10,12 @@ const unsynced = { storage: { sync_writes: false } };
 const warning = 'a power cut can lose acknowledged writes';
 
 it("creates spans in the application's SDK, below the caller's span", async () => {
-  const sdk = requireIn('config').resolve('@opentelemetry/sdk-trace-node');
+  const sdk = requireIn('config').resolve('@opentelemetry/sdk-trace');
   await using app = program(
     { dir: newFolder(), config: { observability: { tracing: { enabled: true, sample_rate: 0 } } } },
     `const { default: sdk } = await import(${JSON.stringify(sdk)});
     const exporter = new sdk.InMemorySpanExporter();
-    const provider = new sdk.NodeTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] });
+    const provider = new sdk.TracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor({ exporter })] });
     provider.register();
     const [owner, sharer] = [await raft.joinCluster(options), await raft.joinCluster(options)];
     for (const [name, { kv }] of Object.entries({ owner, sharer }))

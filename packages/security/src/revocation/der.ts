@@ -43,7 +43,7 @@ const maxChildren = 64;
 /** The elements directly inside `parent`; none without a parent. */
 export function childrenOf(parent: Der | undefined): Der[] {
   const children: Der[] = [];
-  for (let at = 0; parent !== undefined && at < parent.content.length; ) {
+  for (let at = 0; parent !== undefined && at < parent.content.length;) {
     if (children.length === maxChildren) throw new Error('it is corrupt');
     const child = elementAt(parent.content, at);
     children.push(child);

@@ -56,7 +56,7 @@ function serialOf({ serialNumber }: X509Certificate): Buffer {
 
 function serialsIn(entries: Buffer): Set<string> {
   const serials = new Set<string>();
-  for (let at = 0; at < entries.length; ) {
+  for (let at = 0; at < entries.length;) {
     const entry = boundsOf(entries, at);
     const { start, end } = boundsOf(entries, entry.start, entry.end);
     if (entries[at] !== Tag.sequence || entries[entry.start] !== Tag.integer) throw new Error('it is corrupt');

@@ -19,7 +19,7 @@ export function checkFileSize(bytes: number): void {
 }
 
 function* elementsIn(data: Buffer): Generator<Der> {
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     if (blanks.has(data.readUInt8(at))) {
       at++;
       continue;

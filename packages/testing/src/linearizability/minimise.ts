@@ -38,7 +38,7 @@ export function minimise<State, Input, Output>(
   };
 
   for (let size = kept.length; size >= 1; size = size >> 1) {
-    for (let from = 0; from < kept.length && steps < MAX_STEPS; ) {
+    for (let from = 0; from < kept.length && steps < MAX_STEPS;) {
       const candidate = [...kept.slice(0, from), ...kept.slice(from + size)];
       if (isStillImpossible(candidate)) kept = candidate;
       else from += size;

@@ -34,6 +34,4 @@ export interface FailedOperation<Input> extends Invocation<Input> {
  * concurrent and may have taken effect in either order.
  */
 export type Operation<Input, Output> =
-  | CompletedOperation<Input, Output>
-  | IndeterminateOperation<Input>
-  | FailedOperation<Input>;
+  CompletedOperation<Input, Output> | IndeterminateOperation<Input> | FailedOperation<Input>;

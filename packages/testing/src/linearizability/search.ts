@@ -115,7 +115,7 @@ export class Search<State, Input, Output> {
 
   /** Goes on from a configuration past every gate that it can pass. */
   #reach(id: number): void {
-    for (let at = id; at !== NONE; ) {
+    for (let at = id; at !== NONE;) {
       const number = this.configurations.gate(at);
       const gate = this.schedule.gates[number];
       if (gate === undefined) {

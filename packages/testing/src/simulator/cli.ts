@@ -16,7 +16,7 @@ const values = argumentsOrExit();
 /** Synchronous, so that nothing is lost when the process ends. */
 function say(text: string): void {
   const bytes = Buffer.from(`${text}\n`);
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     try {
       at += writeSync(1, bytes, at);
     } catch (error) {

@@ -79,7 +79,7 @@ async function replaySessions<R>(
   to: number,
 ): Promise<void> {
   const resultAt = resultAtOf(options.stateMachine);
-  for (let next = from; next <= to; ) {
+  for (let next = from; next <= to;) {
     const blocks = await durable.read(next, maxEntries, maxBytes, state.log.sizes);
     if (blocks.length === 0) throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is not in the log`);
     for (const block of blocks) {

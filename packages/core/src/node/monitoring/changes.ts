@@ -69,7 +69,7 @@ export async function* followChanges<C>(
   from: number,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<Change<C>> {
-  for (let next = from; ; ) {
+  for (let next = from; ;) {
     const node = running();
     const { replica, runner, options } = node;
     const oldest = (): number => Math.max(replica.log.firstIndex, runner.outcomes.first);

@@ -131,7 +131,7 @@ export function watchState<E>(
   async function* follow(): AsyncGenerator<WatchBatch<E>> {
     checkWatch(stateMachine, from, progressIntervalMs);
     try {
-      for (let reportsProgress = progressIntervalMs === 1; !isClosed; ) {
+      for (let reportsProgress = progressIntervalMs === 1; !isClosed;) {
         const taken: Taken | null = await next(reportsProgress);
         if (taken !== null && (taken.events.length > 0 || reportsProgress)) {
           yield batchOf(taken);

@@ -27,7 +27,7 @@ export class LogRepair {
   /** Like `DurableLog.read`. */
   async read(from: number, maxEntries: number, maxBytes: number): Promise<EntryBlock[]> {
     const { durable, replica } = this.parts;
-    for (let before = 0; ; ) {
+    for (let before = 0; ;) {
       try {
         const blocks = await durable.read(from, maxEntries, maxBytes, replica.log.sizes);
         if (blocks.length > 0 || !this.shouldHold(from)) return blocks;
@@ -83,7 +83,7 @@ export class LogRepair {
   private async inspectFrom(from: number): Promise<number | null> {
     const { replica, storage } = this.parts;
     const end = replica.writes.durableIndex;
-    for (let next = from; next <= end; ) {
+    for (let next = from; next <= end;) {
       const { next: after, damaged } = await inspectLog(storage, next, end);
       if (damaged !== null) {
         await this.repair(damaged.first);

@@ -61,7 +61,7 @@ export class RepairManager {
     if (applied.current < index) return false;
     const { snapshotter } = this.parts.snapshots();
     // A snapshot that was already in progress may not reach `index`.
-    for (let taken = 0; taken < index; ) {
+    for (let taken = 0; taken < index;) {
       taken = await snapshotter.take().then(
         (result) => result.index,
         (error: unknown) => this.afterFailure(error),

@@ -165,7 +165,7 @@ export class Reports {
 
 function configurationsOf({ log }: Replica): MemberReport['configurations'] {
   const found: MemberReport['configurations'][number][] = [];
-  for (let upTo = log.configurationIndex; found.length < maxConfigurations; ) {
+  for (let upTo = log.configurationIndex; found.length < maxConfigurations;) {
     const { index, configuration } = log.configurationAt(upTo);
     const { voters, oldVoters, learners } = configuration;
     if (index > upTo || voters.length === 0) break;

@@ -5,15 +5,7 @@ import { type CallName, commandTypeOf, type MachineHooks } from '@raft/base/help
  * names of methods.
  */
 export type CallKind =
-  | 'command'
-  | 'query'
-  | 'entry'
-  | 'stream'
-  | 'digest'
-  | 'snapshot'
-  | 'restore'
-  | 'persistThrough'
-  | 'tryVersionChange';
+  'command' | 'query' | 'entry' | 'stream' | 'digest' | 'snapshot' | 'restore' | 'persistThrough' | 'tryVersionChange';
 
 /** A call of the state machine, as logs and health checks name it. It never has the payload. */
 export interface MachineCall extends CallName {

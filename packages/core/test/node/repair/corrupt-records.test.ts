@@ -71,7 +71,7 @@ it('a corrupt stored response of one session command leaves the other responses 
 
 async function scan(storage: CorruptRecordStorage) {
   const found = [];
-  for (let from = 1; from <= 80; ) {
+  for (let from = 1; from <= 80;) {
     const { next, damaged } = await inspectLog(storage, from, 80);
     if (damaged !== null) found.push(damaged);
     from = next;

@@ -78,5 +78,5 @@ function slowed(storage, delayMs: () => number) {
 
 /** Calls `step` again whenever it has ended, for this long. */
 export async function repeatFor(ms: number, step: () => Promise<unknown>): Promise<void> {
-  for (const until = clock.now() + ms; clock.now() < until; ) await step();
+  for (const until = clock.now() + ms; clock.now() < until;) await step();
 }

@@ -57,7 +57,7 @@ export class Feed<V> {
   /** Follows the cluster after the first `load`, until the signal aborts or the node stops. */
   async run(): Promise<void> {
     const { node, call, failed } = this.#options;
-    for (let needsLoad = false; !call.signal.aborted; ) {
+    for (let needsLoad = false; !call.signal.aborted;) {
       try {
         if (needsLoad) await this.load();
         needsLoad = false;

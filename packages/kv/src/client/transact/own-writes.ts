@@ -44,7 +44,7 @@ export async function pageWith(snapshot: Snapshot, steps: Steps, asked: PageQuer
   const stored = new Map<string, Entry>(own.flatMap((step) => ('key' in step ? [[step.key, null]] : [])));
   // The callback may have deleted keys of a stored page. So several reads may be needed to fill the result, and to find
   // out whether more keys follow.
-  for (let rest = asked; ; ) {
+  for (let rest = asked; ;) {
     const { entries, next } = await snapshot.page(rest);
     for (const entry of entries) stored.set(entry.key, entry);
     const found = [...stored]

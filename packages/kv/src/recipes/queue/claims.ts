@@ -79,7 +79,7 @@ function take(editor: QueueEditor, step: Action<'claim'>, most: number, place: n
   const stops = stalled === 'stop' || (stalled === 'alone' && !isAlone);
   let passes = stalled === 'pass';
   let isStalledNext = false;
-  for (let bytes = 0; jobs.length < (isAlone ? 1 : most) && bytes < room.bytes; ) {
+  for (let bytes = 0; jobs.length < (isAlone ? 1 : most) && bytes < room.bytes;) {
     const job = passes ? index.ready.first()?.[1] : index.next;
     if (job === undefined) break;
     const { id, meta } = job;

@@ -48,8 +48,7 @@ export interface KvPushStep<V = JsonValue> extends InNamespace {
  * own. If the quota rejects it, the transaction continues, and the step's result has the `rejection`.
  */
 export type PushResult =
-  | { readonly id: string; readonly duplicate: boolean }
-  | { readonly rejection: { readonly problem: string } };
+  { readonly id: string; readonly duplicate: boolean } | { readonly rejection: { readonly problem: string } };
 
 export type KvJobOptions = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'>;
 

@@ -49,7 +49,7 @@ it('100,000 jobs of 30 bytes fit into a quota of 96 MiB', async () => {
 it('if every job in a full map fails, usage stays below 1.4 times the quota, and the jobs can still finish', async () => {
   const quotaBytes = 8 * MiB;
   const { map, count } = await fill(quotaBytes);
-  for (let failed = 0; failed < count; ) failed += await end(map, await claim(map), 'fail', { error, delayMs: 1_000 });
+  for (let failed = 0; failed < count;) failed += await end(map, await claim(map), 'fail', { error, delayMs: 1_000 });
   expect(await bytesOf(map)).toBeGreaterThan(quotaBytes);
   expect(await bytesOf(map)).toBeLessThan(1.4 * quotaBytes);
   await expect(run(map, [push()])).rejects.toThrow('quota');
@@ -60,7 +60,7 @@ it('if every job in a full map fails, usage stays below 1.4 times the quota, and
   map.wakeAt(5_000);
   const [first] = await claim(map, 1);
   await run(map, [step('ack', first), ...times(3, () => push({ queue: 'next' }))]);
-  for (let done = 1; done < count; ) {
+  for (let done = 1; done < count;) {
     map.wakeAt(map.time + 1);
     done += await end(map, await claim(map), 'ack');
   }

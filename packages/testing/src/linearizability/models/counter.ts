@@ -3,8 +3,7 @@ import { describeOutput } from '../timeline.js';
 
 /** An operation on a counter. Omit `key` if there is only one. */
 export type CounterInput =
-  | { readonly op: 'add'; readonly key?: string; readonly by: number }
-  | { readonly op: 'read'; readonly key?: string };
+  { readonly op: 'add'; readonly key?: string; readonly by: number } | { readonly op: 'read'; readonly key?: string };
 
 /** The value read, or the value after an addition; undefined if the service does not return it. */
 export type CounterOutput = number | undefined;

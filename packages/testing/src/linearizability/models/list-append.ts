@@ -5,8 +5,7 @@ import { describeOutput } from '../timeline.js';
 import { mergeUnseen } from './unseen.js';
 
 export type ListAppendInput<V> =
-  | { readonly op: 'append'; readonly key?: string; readonly value: V }
-  | { readonly op: 'read'; readonly key?: string };
+  { readonly op: 'append'; readonly key?: string; readonly value: V } | { readonly op: 'read'; readonly key?: string };
 
 /** The list read, or the length after an append; undefined if the service does not return it. */
 export type ListAppendOutput<V> = readonly V[] | number | undefined;

@@ -36,7 +36,7 @@ export function checkReleased({ id, run, disk, world }: Host): void {
 /** Read with the simulator's own code, not the engine's. */
 function framesOf(bytes: Buffer): Buffer[] {
   const frames: Buffer[] = [];
-  for (let at = magicBytes; at + frameHeaderBytes <= bytes.length; ) {
+  for (let at = magicBytes; at + frameHeaderBytes <= bytes.length;) {
     const end = at + frameHeaderBytes + bytes.readUInt32LE(at);
     frames.push(bytes.subarray(at + frameHeaderBytes, end));
     at = end;
