@@ -3,12 +3,12 @@
 #
 #   docker build -f deploy/Dockerfile -t raft:0.13.0 .
 
-FROM node:22-bookworm AS build
+FROM node:26-bookworm AS build
 WORKDIR /src
 COPY . .
 RUN deploy/build.sh /app
 
-FROM node:22-bookworm-slim
+FROM node:26-bookworm-slim
 COPY --from=build /app /app
 RUN ln -s /app/node_modules/@raft/cli/dist/cli.js /usr/local/bin/raft && install -d -o 1000 -g 1000 /var/lib/raft
 ENV NODE_ENV=production

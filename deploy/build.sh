@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the server and the example application into a new directory that needs only Node.js 22.13 or newer:
+# Builds the server and the example application into a new directory that needs only Node.js 26 or newer:
 #
 #   deploy/build.sh DIRECTORY
 #

@@ -16,17 +16,13 @@ jobs:
   quick:
     runs-on: ubuntu-latest
     timeout-minutes: 25
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [22, 24, 26]
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm run lint
       - run: npm run typecheck
       # `npm test`, with its variants.
@@ -39,7 +35,7 @@ jobs:
     timeout-minutes: 90
     # The tests unpack Debian's servers, mount small disks and create network namespaces. `--init` reaps the processes that they kill.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v6

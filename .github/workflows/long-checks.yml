@@ -19,6 +19,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - id: list
         run: |
           jobs=$(node tooling/verify/run.mjs all --jobs)
@@ -35,7 +38,7 @@ jobs:
         include: ${{ fromJSON(needs.plan.outputs.jobs) }}
     # The container of ci.yml. The check `power` keeps its disks in /dev/shm, which has only 64 MB by default.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size=4g
     env:
       CHECK: ${{ matrix.name }}
@@ -51,11 +54,6 @@ jobs:
       # The checkout belongs to the runner's user, and the container runs as root.
       - run: git config --system --add safe.directory '*'
       - run: apt-get update -qq && echo "$PACKAGES" | xargs apt-get install -y -qq --no-install-recommends
-      # Some slow tests skip themselves without a second Node.
-      - if: matrix.name == 'tests'
-        run: |
-          micromamba create --yes --quiet --prefix "$PWD/.cache/node-24" --channel conda-forge nodejs=24
-          echo "RAFT_NEWER_NODE=$PWD/.cache/node-24/bin/node" >>"$GITHUB_ENV"
       - run: npm run verify -- all --no-skips "$CHECK"
       - if: failure()
         run: tail -n 200 ".cache/verify/$CHECK.log"

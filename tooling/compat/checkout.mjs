@@ -27,9 +27,7 @@ export async function builtCheckout(release, log) {
     await outputOf('git', ['archive', `--output=${join(folder, 'source.tar')}`, commit]);
     await outputOf('tar', ['-xf', 'source.tar'], { cwd: folder });
     rmSync(join(folder, 'source.tar'));
-    // Only `setup` builds a SQLite driver.
-    for (const target of ['setup', 'build'])
-      await outputOf(process.execPath, ['tooling/scripts/run.mjs', target], { cwd: folder });
+    await outputOf(process.execPath, ['tooling/scripts/run.mjs', 'build'], { cwd: folder });
     writeFileSync(stamp, '');
   });
   return folder;

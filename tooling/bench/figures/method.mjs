@@ -20,10 +20,8 @@ export function checkMethod(suite, given, { versions, env }) {
     throw new Error(`The manual's figures are from "${argumentsOf(suite)}", which --write sets. Leave out --${name}.`);
   }
   if (env.NODE_OPTIONS) throw new Error("The manual's figures are with Node's default flags. Unset NODE_OPTIONS.");
-  if (Number.parseInt(versions.node, 10) < 24) {
-    throw new Error(
-      `The manual's figures are with Node's built-in SQLite. Use Node 24 or newer, not ${versions.node}.`,
-    );
+  if (Number.parseInt(versions.node, 10) !== 26) {
+    throw new Error(`The manual's figures are with Node 26. Use that version, not ${versions.node}.`);
   }
 }
 

@@ -30,7 +30,7 @@ async function callsOf(plan, map) {
 
 /** @param {Plan} plan @param {object} store */
 function cacheOn(plan, store) {
-  const { Keyv } = librariesOf(plan)('keyv');
+  const { Keyv } = librariesOf(plan)('keyv-6');
   return callsOf(plan, new Keyv({ store, ttl: day, throwOnErrors: true }));
 }
 

@@ -69,7 +69,7 @@ export const adapters = {
 
   /** Its worker polls. It gets the shortest interval, and fetches again at once after a full batch, which is faster than its default. */
   async pgBoss([url = '']) {
-    const PgBoss = /** @type {new (url: string) => Boss} */ (loadLibrary('pg-boss'));
+    const { PgBoss } = /** @type {{ PgBoss: new (url: string) => Boss }} */ (loadLibrary('pg-boss'));
     const boss = new PgBoss(url);
     await boss.start();
     await boss.createQueue(name);

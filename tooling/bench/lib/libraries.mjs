@@ -5,15 +5,14 @@ import { outputOf } from '../../processes/command.mjs';
 import { withLock } from '../../scripts/lib/lock.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
-/** Each is of a major version that runs on Node.js 20. */
 export const versions = {
-  bullmq: '6.9.0',
+  bullmq: '6.9.14',
   ioredis: '6.2.0',
-  'pg-boss': '10.4.2',
-  redis: '5.12.5',
-  'connect-redis': '9.0.0',
-  '@keyv/redis': '5.1.6',
-  'rate-limit-redis': '4.3.1',
+  'pg-boss': '12.45.0',
+  redis: '6.4.0',
+  'connect-redis': '11.0.0',
+  '@keyv/redis': '6.3.0',
+  'rate-limit-redis': '6.0.2',
 };
 
 const packages = Object.entries(versions).map(([name, version]) => `${name}@${version}`);

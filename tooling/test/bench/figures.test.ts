@@ -10,7 +10,7 @@ import { newFolder } from '../../vitest/folders.ts';
 const performance = 'docs/reference/performance.md';
 const workloads = 'docs/reference/workloads.md';
 const pages = [performance, 'README.md', workloads];
-const origin = { release: '7.0.0', processor: '4 cores of Z80', system: '8 GiB, Linux, Node 24.1.0' };
+const origin = { release: '7.0.0', processor: '4 cores of Z80', system: '8 GiB, Linux, Node 26.1.0' };
 
 const read = (folder, page) => readFileSync(join(folder, page), 'utf8');
 const readAll = (folder) => pages.map((page) => read(folder, page));
@@ -68,7 +68,7 @@ describe('writing the figures', () => {
       '| The same, with 64 writers on a follower | 5 | 6 |',
       "| The process of etcd's leader is killed | 70,400 | 80,000 |",
       "| The same, with 64 writers on a follower's HTTP gateway | 9 | 10 |",
-      'Measured with 7.0.0 on 4 cores of Z80, 8 GiB, Linux, Node 24.1.0 (`--suite failover --rounds 2`).',
+      'Measured with 7.0.0 on 4 cores of Z80, 8 GiB, Linux, Node 26.1.0 (`--suite failover --rounds 2`).',
     ]);
     expect(changedLines(folder, 'README.md')).toEqual([
       "| Writes resume after the leader's process is killed | 0.003 s | etcd: 70 s. If the machine or network fails, we need 1 to 2 s too. |",
@@ -134,7 +134,7 @@ describe('writing the figures', () => {
 });
 
 describe('the method', () => {
-  const runtime = { versions: { node: '24.1.0' }, env: {} };
+  const runtime = { versions: { node: '26.1.0' }, env: {} };
 
   it('admits its own options, and no others', () => {
     checkMethod('jobs', { suite: 'jobs', write: true, json: true, seconds: '2' }, runtime);
@@ -143,8 +143,8 @@ describe('the method', () => {
     }
   });
 
-  it('needs Node 24 with its default flags', () => {
-    expect(() => checkMethod('jobs', {}, { ...runtime, versions: { node: '22.9.0' } })).toThrow('Use Node 24');
+  it('needs Node 26 with its default flags', () => {
+    expect(() => checkMethod('jobs', {}, { ...runtime, versions: { node: '27.0.0' } })).toThrow('with Node 26');
     expect(() => checkMethod('jobs', {}, { ...runtime, env: { NODE_OPTIONS: '--jitless' } })).toThrow('Unset');
   });
 

@@ -1,6 +1,5 @@
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { outputOf } from '../../processes/command.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
@@ -10,16 +9,10 @@ import { newFolder } from '../../vitest/folders.ts';
 it("the class guide's test passes as printed", { timeout: 300_000 }, async () => {
   const cwd = newFolder();
   symlinkSync(join(root, 'tooling/node_modules'), join(cwd, 'node_modules'));
-  const compilerOptions = {
-    target: ts.ScriptTarget.ES2023,
-    module: ts.ModuleKind.ESNext,
-    rewriteRelativeImportExtensions: true,
-  };
-  for (const name of ['accounts', 'accounts.test']) {
-    const code = printedProgram(`${name}.mts`, 'state-machine-class.md', 'ts');
-    writeFileSync(join(cwd, `${name}.mjs`), ts.transpileModule(code, { compilerOptions }).outputText);
+  for (const name of ['accounts.mts', 'accounts.test.mts']) {
+    writeFileSync(join(cwd, name), printedProgram(name, 'state-machine-class.md', 'ts'));
   }
-  const output = await outputOf(process.execPath, ['--test-reporter=tap', 'accounts.test.mjs'], { cwd });
+  const output = await outputOf(process.execPath, ['--test', '--test-reporter=tap', 'accounts.test.mts'], { cwd });
   expect(output).toMatch(/^ok \d+ - stays consistent under faults$/m);
   expect(output).toMatch(/^# fail 0$/m);
   expect(output).not.toMatch(/Warning/);

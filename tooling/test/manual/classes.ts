@@ -14,7 +14,7 @@ export function classIn(code, name) {
     (ts.isVariableStatement(node) && ts.isArrowFunction(node.declarationList.declarations[0].initializer ?? node));
   const { statements } = ts.createSourceFile('block.ts', code, ts.ScriptTarget.Latest, true);
   const text = statements.filter(isNeeded).map((node) => node.getText().replace(/^export /, ''));
-  const { outputText } = ts.transpileModule(text.join('\n'), { compilerOptions: { target: ts.ScriptTarget.ES2023 } });
+  const { outputText } = ts.transpileModule(text.join('\n'), { compilerOptions: { target: ts.ScriptTarget.ES2025 } });
   return new Function(...Object.keys(scope), `${outputText}; return ${name};`)(...Object.values(scope));
 }
 

@@ -6,12 +6,11 @@ import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { Project } from '../../verify/install/project.mjs';
-import { thisNode } from '../../verify/install/site.mjs';
 import { oneMachine, replicas, threeMachines, writeExample } from '../../verify/service/shapes.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-deploying-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-const project = new Project({ folder, registry: '', tools: '' }, 'service', thisNode);
+const project = new Project({ folder, registry: '', tools: '' }, 'service');
 symlinkSync(join(root, 'tooling', 'node_modules'), join(project.folder, 'node_modules'));
 
 it('the example of one machine keeps its count, and exits with 0 at SIGTERM', async () => {

@@ -11,7 +11,7 @@ import { classIn } from './classes.ts';
 
 const printed = (name) => printedProgram(name, 'state-machine-class.md', 'ts');
 const Auction = classIn(printed('auction.mts'), 'Auction');
-const live = ts.transpile(printed('live.mts').replace(/^import .*|^export /gm, ''), { target: ts.ScriptTarget.ES2023 });
+const live = ts.transpile(printed('live.mts').replace(/^import .*|^export /gm, ''), { target: ts.ScriptTarget.ES2025 });
 const sendEvents = new Function('RaftError', `${live}; return sendEvents;`)(RaftError);
 
 /** Does what an `EventSource` does, with one connection at a time. */

@@ -6,7 +6,6 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { whyNoService } from '../../services/index.mjs';
 import { locate } from '../../services/install.mjs';
 import { Project } from '../../verify/install/project.mjs';
-import { thisNode } from '../../verify/install/site.mjs';
 import { newFolder } from '../../vitest/folders.ts';
 import { canIsolate, isolated } from './isolated.ts';
 
@@ -74,7 +73,7 @@ const runs = [
 it.for(runs)('$name runs as printed', { timeout: 300_000 }, async ({ programs = [], script, prints }, { skip }) => {
   skip(!canIsolate, 'it needs Linux, root, ip and curl');
   const folder = newFolder();
-  const project = new Project({ folder, registry: '', tools: folder }, 'reader', thisNode);
+  const project = new Project({ folder, registry: '', tools: folder }, 'reader');
   for (const name of programs) {
     skip((await whyNoService(name)) !== undefined, `it needs ${name}`);
     project.env.PATH = `${dirname(locate(name).file)}:${project.env.PATH}`;

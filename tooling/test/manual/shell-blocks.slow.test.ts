@@ -6,7 +6,6 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { whyNoService } from '../../services/index.mjs';
 import { locate } from '../../services/install.mjs';
 import { Project } from '../../verify/install/project.mjs';
-import { thisNode } from '../../verify/install/site.mjs';
 import { canIsolate, isolated } from './isolated.ts';
 import { blockMark, scriptOf } from './page-script.ts';
 import { pages } from './pages.ts';
@@ -28,7 +27,7 @@ it.for(runs)('%s runs as printed', { timeout: 300_000 }, async ([, { script, exp
   const folder = mkdtempSync(join(tmpdir(), 'raft-manual-'));
   const modules = join(root, 'tooling', 'node_modules');
   symlinkSync(join(root, 'packages/cli/dist/cli.js'), join(folder, 'raft.mjs'));
-  const project = new Project({ folder, registry: '', tools: folder }, 'reader', thisNode);
+  const project = new Project({ folder, registry: '', tools: folder }, 'reader');
   symlinkSync(modules, join(project.folder, 'node_modules'));
   if (usesEtcd) project.env.PATH += `:${dirname(locate('etcdctl').file)}`;
   project.write('../raft', `#!/bin/sh\nexec node "${folder}/raft.mjs" "$@"\n`);

@@ -5,7 +5,7 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { checks } from './checks.mjs';
 import { runChecks } from './runner.mjs';
 
-/** A job of the workflow also installs, compiles the SQLite drivers, builds, and uploads its logs. */
+/** A job of the workflow also installs, compiles `sqlite3`, builds, and uploads its logs. */
 const setUpMinutes = 30;
 
 const usage = `usage: npm run verify -- all [CHECK…] [options]

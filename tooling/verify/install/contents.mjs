@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 /** @typedef {import('./project.mjs').Project} Project */
 
-/** Without links, which lead to pnpm's second name of a package, or to the checkout's driver. @param {string} folder @returns {string[]} */
+/** Without links, which lead to pnpm's second name of a package. @param {string} folder @returns {string[]} */
 const filesBelow = (folder) =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);

@@ -1,4 +1,4 @@
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
@@ -11,12 +11,11 @@ const proofs = { kv: /was read through/, 'own-parts': /^hello$/m };
  * @param {import('./routes.mjs').Route} route
  * @param {keyof typeof proofs} name
  */
-export async function copiedExample({ site, node }, name) {
+export async function copiedExample({ site }, name) {
   const readme = join(root, 'examples', name, 'README.md');
-  const project = new Project(site, `example-${name}`, node);
+  const project = new Project(site, `example-${name}`);
   const copy = printedLines('example', readme).replace('/path/to/project', `"${project.folder}"`);
-  // The checkout's drivers are built for this Node.
-  await project.run(`PATH="${dirname(process.execPath)}:$PATH"\n${copy}`, root);
+  await project.run(copy, root);
   const output = await project.run(printedLines('example build', readme));
   if (!proofs[name].test(output)) throw new Error(`the example read nothing:\n${output}`);
 }

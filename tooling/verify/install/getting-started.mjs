@@ -26,7 +26,7 @@ export const layout = (_count, base) =>
  * @param {import('./project.mjs').Project} project
  * @param {{ runtime?: string }} [options] The command in front of `node.mts`.
  */
-export async function runGettingStarted(project, { runtime = 'tsx' } = {}) {
+export async function runGettingStarted(project, { runtime = 'node' } = {}) {
   project.writeProgram('node.mts', gettingStartedProgram());
   rmSync(join(project.folder, 'data'), { recursive: true, force: true });
   const base = await freeBaseFor(layout, numbers.length);

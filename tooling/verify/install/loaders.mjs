@@ -5,12 +5,12 @@ import { testingExamples } from './manual.mjs';
 
 const tsc = 'npx tsc --strict --skipLibCheck --module nodenext --target esnext --types node app.ts && node app.js';
 
-/** @type {{ command: string, isCommonJs?: boolean, isTest?: boolean, extension?: string, sinceNode?: number }[]} */
+/** @type {{ command: string, isCommonJs?: boolean, isTest?: boolean, extension?: string }[]} */
 const ways = [
   { command: 'npx tsx app.ts' },
   { command: 'npx tsx app.ts', isCommonJs: true },
   { command: 'node --import tsx app.ts' },
-  { command: 'node app.ts', extension: '.ts', sinceNode: 22 },
+  { command: 'node app.ts', extension: '.ts' },
   { command: tsc },
   { command: tsc, isCommonJs: true },
   { command: 'npx vitest run --globals', isTest: true },
@@ -46,10 +46,9 @@ function filesOf({ isCommonJs = false, isTest = false, extension = '.js' }) {
   };
 }
 
-/** @param {import('./project.mjs').Project} project It has the loaders, a SQLite driver and `@raft/state-machine`. */
+/** @param {import('./project.mjs').Project} project It has the loaders and `@raft/state-machine`. */
 export async function runLoaders(project) {
   for (const [i, way] of ways.entries()) {
-    if (project.node.major < (way.sinceNode ?? 0)) continue;
     const folder = join(project.folder, `way-${i}`);
     mkdirSync(folder);
     for (const [name, text] of Object.entries(filesOf(way))) project.writeProgram(`way-${i}/${name}`, text);

@@ -4,10 +4,9 @@ import { Program } from '../../processes/program.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { printedLines } from './manual.mjs';
 
-/** Long enough to compile a SQLite driver. */
+/** Long enough to install and build a checkout. */
 const commandTimeoutMs = 600_000;
 
-/** @typedef {{ file: string, major: number }} NodeBinary */
 /**
  * What all projects of one run share.
  * @typedef {object} Site
@@ -24,24 +23,22 @@ export class Project {
   /**
    * @param {Site} site
    * @param {string} name
-   * @param {NodeBinary} node
    */
-  constructor(site, name, node) {
-    this.node = node;
+  constructor(site, name) {
     this.registry = site.registry;
-    this.folder = join(site.folder, `${name}-${node.major}`);
+    this.folder = join(site.folder, name);
     mkdirSync(this.folder);
     this.write('package.json', '{ "name": "app", "private": true }\n');
     this.write('.npmrc', `@raft:registry=${site.registry}\naudit=false\nfund=false\n`);
     const fromNpmRun =
       /^(npm_(package|lifecycle|command|execpath|node_execpath|config_(loglevel|(local_)?prefix))|INIT_CWD|RAFT_)/;
     const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.startsWith(root));
-    // A driver compiles against this Node's own headers, without a download.
-    const prefix = join(dirname(node.file), '..');
+    // A native module compiles against this Node's own headers, without a download.
+    const prefix = join(dirname(process.execPath), '..');
     /** @type {Record<string, string | undefined>} */
     this.env = {
       ...Object.fromEntries(Object.entries(process.env).filter(([key]) => !fromNpmRun.test(key))),
-      PATH: [site.tools, dirname(node.file), ...path].join(delimiter),
+      PATH: [site.tools, dirname(process.execPath), ...path].join(delimiter),
       NO_COLOR: '1',
       ...(existsSync(join(prefix, 'include/node/node.h')) && { npm_config_nodedir: prefix }),
     };
@@ -70,8 +67,7 @@ export class Project {
   /** Installs tarballs with the printed line. @param {string} names */
   async pack(names, checkout = root) {
     const line = printedLines('project').replace(/\/path\/to\/project.*/, `"${this.folder}" ${names}`);
-    // The checkout's drivers are built for this Node.
-    await this.run(`PATH="${dirname(process.execPath)}:$PATH" ${line}`, checkout);
+    await this.run(line, checkout);
   }
 
   /**

@@ -9,7 +9,6 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { serveRecords, startService } from '../../services/index.mjs';
 import { startKubernetes } from '../../services/kubernetes.mjs';
 import { Project } from './project.mjs';
-import { linkDriver } from './routes.mjs';
 
 /** @typedef {import('../../scripts/lib/packages.mjs').Package} Package */
 /** @typedef {{ env: Record<string, string>, stop?: () => Promise<unknown> }} Surroundings */
@@ -27,7 +26,6 @@ export function readmeOf({ folder, manifest }) {
   const block = (/** @type {string} */ language) => new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``).exec(section)?.[1];
   return {
     names: [...new Set([manifest.name, ...named])],
-    needsDriver: /better-sqlite3|SQLite driver/.test(needs),
     program: block('ts'),
     /** The program uses names that it does not declare, or decorators, which `verify -- service nest` compiles. */
     isFragment: section.includes('<!-- context:') || /^@\w+\(/m.test(section),
@@ -74,18 +72,15 @@ async function withService(name, variable) {
  * @param {import('./routes.mjs').Route} route
  * @param {Package} source
  */
-export async function runReadme({ site, node, manager }, source) {
+export async function runReadme({ site, manager }, source) {
   const readme = readmeOf(source);
-  const project = new Project(site, `readme-${source.folder}-${manager}`, node);
+  const project = new Project(site, `readme-${source.folder}-${manager}`);
   // A registry would bring base as a dependency.
-  const specs = [...new Set(['@raft/base', ...readme.names])]
-    .filter((name) => !name.startsWith('better-sqlite3'))
-    .map((name) => {
-      const own = packages.get(name);
-      return own === undefined ? name : join(site.vendor, tarballName(own));
-    });
+  const specs = [...new Set(['@raft/base', ...readme.names])].map((name) => {
+    const own = packages.get(name);
+    return own === undefined ? name : join(site.vendor, tarballName(own));
+  });
   await project.run(`${manager} add --ignore-scripts ${specs.join(' ')}`);
-  if (readme.needsDriver && node.major === 20) linkDriver(project);
   const { program = '' } = readme;
   // Some quick starts serve until they are stopped.
   const printed = readme.isFragment ? (program.match(/^import .*/gm) ?? []).join('\n') : program;
@@ -94,6 +89,6 @@ export async function runReadme({ site, node, manager }, source) {
   const ports = await freePorts(3);
   const { env = {}, stop } = (await surroundings[source.folder]?.(ports, readme)) ?? {};
   Object.assign(project.env, { PORTS: ports.join(), PORT: String(ports[0]) }, env);
-  await project.run('tsx quick.mts').finally(stop);
+  await project.run('node quick.mts').finally(stop);
   rmSync(project.folder, { recursive: true });
 }

@@ -1,5 +1,5 @@
 import { match } from 'node:assert/strict';
-import { cpSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { builtCheckout } from '../../compat/checkout.mjs';
 import { lastRelease } from '../../compat/releases.mjs';
@@ -7,6 +7,7 @@ import { packages } from '../../scripts/lib/packages.mjs';
 import { withPeers } from '../../scripts/lib/project-install.mjs';
 import { tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
+import { createEnvironment } from '../../services/conda.mjs';
 import { checkBundles, programText } from './bundles.mjs';
 import { checkContents } from './contents.mjs';
 import { runFailover } from './failover.mjs';
@@ -16,12 +17,11 @@ import { printedLines, printedProgram, tarballLine } from './manual.mjs';
 import { Project } from './project.mjs';
 import { runAllOfReadme, runQuickStart } from './quick-start.mjs';
 import { runServer } from './server.mjs';
-import { nodeOf } from './site.mjs';
 import { runTestingExamples } from './test-runners.mjs';
 import { checkImportsAndTypes, entryPoints } from './types.mjs';
 
 /** @typedef {'npm' | 'pnpm'} Manager */
-/** @typedef {{ site: import('./site.mjs').OpenSite, node: import('./project.mjs').NodeBinary, manager: Manager }} Route */
+/** @typedef {{ site: import('./site.mjs').OpenSite, manager: Manager }} Route */
 
 /** @param {Manager} manager */
 const add = (manager) => (manager === 'npm' ? 'npm install' : 'pnpm add');
@@ -30,14 +30,14 @@ const add = (manager) => (manager === 'npm' ? 'npm install' : 'pnpm add');
  * @param {Route} route
  * @param {string} name
  */
-export function projectWithTarballs({ site, node, manager }, name) {
-  const project = new Project(site, `${name}-${manager}`, node);
+export function projectWithTarballs({ site, manager }, name) {
+  const project = new Project(site, `${name}-${manager}`);
   cpSync(site.vendor, join(project.folder, 'vendor'), { recursive: true });
   return project;
 }
 
 /**
- * The minimal set with the printed driver line, then the command; and a bundle in which most optional packages are missing.
+ * The minimal set, then the command; and a bundle in which most optional packages are missing.
  * @param {Route} route
  */
 export async function minimalSet(route) {
@@ -46,23 +46,18 @@ export async function minimalSet(route) {
   await project.run(tarballLine('cli', route.manager));
   await checkDev(project, route.manager);
   await project.run(`${add(route.manager)} ./vendor/raft-config-*.tgz ./vendor/raft-kv-*.tgz`);
-  if (route.node.major === 20) await project.run(printedLines(`driver ${route.manager}`));
   await runGettingStarted(project);
   await checkBundles(project, ['tcp sqlite']);
 }
 
 /**
- * The command, and nothing else. On Node 20 it runs without a SQLite driver, and then with one.
+ * The command, and nothing else.
  * @param {Route} route
  */
 export async function serverSet(route) {
   const project = projectWithTarballs(route, 'server');
   await project.run(tarballLine('cli', route.manager));
-  if (route.node.major === 20) {
-    await runServer(project, 'CURRENT');
-    linkDriver(project);
-  }
-  await runServer(project, 'raft.db');
+  await runServer(project);
 }
 
 /**
@@ -70,11 +65,10 @@ export async function serverSet(route) {
  * @param {Route} route
  */
 export async function mapSet(route) {
-  const project = new Project(route.site, `map with spaces-${route.manager}`, route.node);
+  const project = new Project(route.site, `map with spaces-${route.manager}`);
   await project.run(`${route.manager} install`);
   await project.pack('node coordination');
   checkContents(project);
-  if (route.node.major === 20) linkDriver(project);
   await runQuickStart(project);
 }
 
@@ -82,8 +76,8 @@ export async function mapSet(route) {
  * A project with the tarballs of the last release, updated as docs/guides/upgrading.md says. It continues its data.
  * @param {Route} route
  */
-export async function updatedSet({ site, node, manager }) {
-  const project = new Project(site, `updated-${manager}`, node);
+export async function updatedSet({ site, manager }) {
+  const project = new Project(site, `updated-${manager}`);
   await project.prepareFor(manager);
   await project.pack('transport-tcp storage-sqlite node coordination', await builtCheckout(lastRelease(), () => {}));
   project.writeProgram('count.mjs', printedProgram('count.mjs'));
@@ -96,13 +90,13 @@ export async function updatedSet({ site, node, manager }) {
 }
 
 /**
- * The same packages, without a SQLite driver, under each test runner.
+ * The same packages under each test runner.
  * @param {Route} route
  */
 export async function testRunners(route) {
   const project = projectWithTarballs(route, 'testing');
   await project.run(tarballLine('map', route.manager));
-  await project.run(`${add(route.manager)} --ignore-scripts vitest@4 jest@30 @jest/globals@30 @swc/jest @swc/core`);
+  await project.run(`${add(route.manager)} --ignore-scripts vitest@5 jest@30 @jest/globals@30 @swc/jest @swc/core`);
   await runTestingExamples(project);
 }
 
@@ -113,9 +107,8 @@ export async function testRunners(route) {
 export async function loaders(route) {
   const project = projectWithTarballs(route, 'loaders');
   await project.run(tarballLine('map', route.manager));
-  const tools = `vitest@4 jest@30 @swc/jest @swc/core tsx@4 typescript@5 @types/node@${route.node.major}`;
+  const tools = 'vitest@5 jest@30 @swc/jest @swc/core tsx@4 typescript@7 @types/node@26';
   await project.run(`${add(route.manager)} --ignore-scripts ./vendor/raft-state-machine-*.tgz ${tools}`);
-  if (route.node.major === 20) linkDriver(project);
   await runLoaders(project);
 }
 
@@ -125,9 +118,9 @@ export async function loaders(route) {
  */
 export async function allTarballs(route) {
   const built = projectWithTarballs(route, 'built');
-  await built.run(`${tarballLine('all', route.manager)}${add(route.manager)} @types/node@${route.node.major}`);
+  await built.run(`${tarballLine('all', route.manager)}${add(route.manager)} @types/node@26`);
   rmSync(join(built.folder, 'node_modules'), { recursive: true });
-  const project = new Project(route.site, `deployed-${route.manager}`, route.node);
+  const project = new Project(route.site, `deployed-${route.manager}`);
   cpSync(built.folder, project.folder, { recursive: true });
   rmSync(built.folder, { recursive: true });
   await project.run(route.manager === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile');
@@ -140,18 +133,18 @@ export async function allTarballs(route) {
  * @param {Route} route
  */
 export async function gitUrlWithNpm12(route) {
-  const tools = new Project(route.site, 'npm-12', route.node);
+  const tools = new Project(route.site, 'npm-12');
   await tools.run('npm install npm@12');
   const site = { ...route.site, tools: join(tools.folder, 'node_modules/.bin') + delimiter + route.site.tools };
   await gitUrl({ ...route, site }, 'git-npm-12');
 }
 
 /** @param {Route} route */
-export async function gitUrl({ site, node, manager }, name = `git-${manager}`) {
-  const project = new Project(site, name, node);
+export async function gitUrl({ site, manager }, name = `git-${manager}`) {
+  const project = new Project(site, name);
   project.scope = 'raft';
   // First: a later installation might build the repository again.
-  await project.run(`${add(manager)} @types/node@${node.major}`);
+  await project.run(`${add(manager)} @types/node@26`);
   await project.run(printedLines(`git ${manager}`).replaceAll('/path/to/repo', site.repository));
   await checkEverything(project, manager);
 }
@@ -161,10 +154,10 @@ export async function gitUrl({ site, node, manager }, name = `git-${manager}`) {
  * @param {Route} route
  * @param {import('../../scripts/lib/packages.mjs').Package} source
  */
-export async function alone({ site, node, manager }, source) {
-  const project = new Project(site, `alone-${source.folder}-${manager}`, node);
+export async function alone({ site, manager }, source) {
+  const project = new Project(site, `alone-${source.folder}-${manager}`);
   const files = withPeers([source.folder]).map((one) => join(site.vendor, tarballName(one)));
-  await project.run(`${add(manager)} --ignore-scripts ${files.join(' ')} @types/node@${node.major}`);
+  await project.run(`${add(manager)} --ignore-scripts ${files.join(' ')} @types/node@26`);
   await checkImportsAndTypes(project, entryPoints(source));
   // These stores promise to need no compiler, so they must open although no install script has run.
   const store = /^storage-(level|lmdb)$/.exec(source.folder)?.[1];
@@ -176,7 +169,7 @@ export async function alone({ site, node, manager }, source) {
 }
 
 /**
- * The getting-started program and a failover under other runtimes. Then that program with the newest SQLite driver, which Node 20 must decline.
+ * The getting-started program and a failover under other runtimes. Then that program with better-sqlite3.
  * @param {Route} route
  */
 export async function otherRuntimes(route) {
@@ -190,8 +183,22 @@ export async function otherRuntimes(route) {
   }
   await project.run(`${add(route.manager)} better-sqlite3@13`);
   await runGettingStarted(project, { runtime: 'node --no-experimental-sqlite' });
-  const onNode20 = await project.run(`! "${(await nodeOf(20)).file}" "${join(route.site.tools, 'tsx')}" node.mts 1`);
-  if (!onNode20.includes('npm install better-sqlite3@12.9')) throw new Error(`Node 20 got no advice:\n${onNode20}`);
+}
+
+/**
+ * A program and the command on Node 24, which comes from conda-forge. Both must fail at once, and say to upgrade.
+ * @param {Route} route
+ */
+export async function oldNode(route) {
+  const prefix = join(root, '.cache', 'node-24');
+  const node = join(prefix, 'bin', 'node');
+  if (!existsSync(node)) await createEnvironment(['nodejs=24'], prefix);
+  const project = projectWithTarballs(route, 'old-node');
+  await project.run(tarballLine('map', route.manager) + tarballLine('cli', route.manager));
+  project.writeProgram('count.mjs', printedProgram('count.mjs'));
+  for (const args of ['count.mjs', 'node_modules/.bin/raft dev --check']) {
+    match(await project.run(`! "${node}" ${args}`), /upgrade.*Node\.js 26|Node\.js 26.*upgrade/i);
+  }
 }
 
 /**
@@ -202,7 +209,6 @@ async function checkEverything(project, manager) {
   await checkDev(project, manager);
   const drivers = readdirSync(join(project.folder, 'node_modules')).filter((name) => name.includes('sqlite3'));
   if (drivers.length > 0) throw new Error(`${drivers.join(' and ')} came without being asked for`);
-  if (project.node.major === 20) linkDriver(project);
   await runGettingStarted(project);
   await runAllOfReadme(project);
   project.writeProgram('types.mts', programText('types.mts'));
@@ -220,13 +226,4 @@ async function checkDev(project, manager) {
   // `--no`: if the command is missing, npx must not fetch a package of that name.
   const output = await project.run(lines.replace('npx', manager === 'npm' ? 'npx --no --' : 'pnpm exec'));
   if (!output.includes('was read through')) throw new Error(`raft dev --check read nothing:\n${output}`);
-}
-
-/**
- * The checkout's driver, which saves compiling it for each project; `minimalSet` installs it as printed.
- * @param {Project} project
- */
-export function linkDriver(project) {
-  const built = realpathSync(join(root, 'tooling/node_modules/better-sqlite3'));
-  symlinkSync(built, join(project.folder, 'node_modules/better-sqlite3'));
 }

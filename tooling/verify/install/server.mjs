@@ -8,9 +8,8 @@ import { printedLines } from './manual.mjs';
 /**
  * The secure cluster of docs/guides/install.md, on free ports and with the default transport and store.
  * @param {import('./project.mjs').Project} project
- * @param {'raft.db' | 'CURRENT'} storeFile a file of the store that the nodes must choose
  */
-export async function runServer(project, storeFile) {
+export async function runServer(project) {
   const base = await freeBaseFor(layout, 3);
   const lines = printedLines('server').replace(/ +#.*/g, '').replaceAll('npx raft', 'node_modules/.bin/raft');
   const [init, ...others] = lines.trim().split('\n');
@@ -24,7 +23,7 @@ export async function runServer(project, storeFile) {
     const output = await project.run(others.filter((line) => !line.endsWith('&')).join('\n'));
     if (!output.endsWith('hello\n')) throw new Error(`the value was not read: ${output}`);
     const stored = readdirSync(join(project.folder, 'raft-cluster/data/n1'));
-    if (!stored.includes(storeFile)) throw new Error(`the store has ${stored}, and no ${storeFile}`);
+    if (!stored.includes('raft.db')) throw new Error(`the store has ${stored}, and no raft.db`);
   } catch (error) {
     throw new Error(`${error}\n${nodes.map(({ output }) => output).join('\n')}`);
   } finally {

@@ -5,11 +5,9 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { manifest, root } from '../../scripts/lib/workspace.mjs';
-import { createEnvironment } from '../../services/conda.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
 
-/** @typedef {import('./project.mjs').NodeBinary} NodeBinary */
 /** @typedef {Awaited<ReturnType<typeof openSite>>} OpenSite */
 
 export const yarn = '@yarnpkg/cli-dist@4';
@@ -17,24 +15,6 @@ export const yarn = '@yarnpkg/cli-dist@4';
 /** Shell lines that commit all changes. */
 export const commit =
   'git add -A && git -c user.name=verify -c user.email=verify@localhost -c commit.gpgsign=false commit --allow-empty -qm snapshot';
-
-/** @type {NodeBinary} */
-export const thisNode = { file: process.execPath, major: Number.parseInt(process.versions.node, 10) };
-
-/**
- * A Node of this major version: the running one, or conda-forge's, which is kept in `.cache`.
- * @param {number} major
- * @returns {Promise<NodeBinary>}
- */
-export async function nodeOf(major) {
-  if (major === thisNode.major) return thisNode;
-  const prefix = join(root, '.cache', `node-${major}`);
-  const file = join(prefix, 'bin', 'node');
-  if (!existsSync(file)) {
-    await createEnvironment([`nodejs=${major}`], prefix);
-  }
-  return { file, major };
-}
 
 /**
  * A temporary folder with the tarballs, a git repository of the working tree, and the tools that users would have. A
@@ -58,11 +38,11 @@ export async function openSite(tools) {
     folder,
     requests,
     registry: `http://127.0.0.1:${port}/`,
-    tools: join(folder, `tools-${thisNode.major}`, 'node_modules', '.bin'),
+    tools: join(folder, 'tools', 'node_modules', '.bin'),
     vendor: join(folder, 'vendor'),
     repository: join(folder, 'repo'),
   };
-  const shell = new Project(site, 'tools', thisNode);
+  const shell = new Project(site, 'tools');
   await Promise.all([
     shell.run(`npm install ${[manifest.packageManager, ...tools].join(' ')}`),
     shell.run(printedLines('pack').replace('/path/to/project', folder), root),

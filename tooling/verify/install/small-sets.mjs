@@ -21,8 +21,8 @@ await remote.close();
 `;
 
 /** @param {AnyRoute} route @param {string} name */
-async function emptyProject({ site, node, manager }, name) {
-  const project = new Project(site, `${name}-${manager}`, node);
+async function emptyProject({ site, manager }, name) {
+  const project = new Project(site, `${name}-${manager}`);
   await project.prepareFor(manager);
   return project;
 }

@@ -33,7 +33,7 @@ export async function checkImportsAndTypes(project, entries, files = []) {
   await project.run('node entries.mjs');
   for (const [moduleResolution, module] of Object.entries(resolutions)) {
     const strict = { strict: true, skipLibCheck: false, noEmit: true };
-    const compilerOptions = { ...strict, target: 'es2022', types: ['node'], module, moduleResolution };
+    const compilerOptions = { ...strict, target: 'es2025', types: ['node'], module, moduleResolution };
     const config = `tsconfig.${moduleResolution}.json`;
     project.write(config, JSON.stringify({ compilerOptions, files: ['typed-entries.mts', ...files] }));
     await project.run(`node "${join(root, 'node_modules/typescript-native/bin/tsc')}" -p ${config}`);

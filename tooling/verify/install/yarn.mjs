@@ -6,7 +6,7 @@ import { freePorts } from '../../processes/ports.mjs';
 import { Project } from './project.mjs';
 
 /** @param {import('./small-sets.mjs').AnyRoute} route */
-export async function yarnRefusals({ site, node }) {
+export async function yarnRefusals({ site }) {
   // Yarn does ask for our names here, so it gets a registry of its own.
   /** @type {string[]} */
   const asked = [];
@@ -16,7 +16,7 @@ export async function yarnRefusals({ site, node }) {
   });
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  const project = new Project({ ...site, registry: `http://127.0.0.1:${port}/` }, 'refusals-yarn', node);
+  const project = new Project({ ...site, registry: `http://127.0.0.1:${port}/` }, 'refusals-yarn');
   await project.prepareFor('yarn');
   await rejects(project.pack('transport-tcp'), /Use npm or pnpm/);
   await rejects(project.run(`yarn add ${site.vendor}/raft-transport-tcp-*.tgz`));

@@ -14,20 +14,18 @@ const timeoutMs = 600_000;
 /**
  * Fills the map of a leader and a follower with one kind of content. Returns the figures, with what is wrong about them.
  * @param {string} kind
- * @param {string} execPath of Node
  * @param {number} heapMiB V8's old space
  */
-export async function checkKind(kind, execPath, heapMiB) {
+export async function checkKind(kind, heapMiB) {
   // The largest quota that "Sizing" in docs/reference/limits.md allows, where the heap is half of the memory.
   const quotaMiB = (3 / 8) * heapMiB;
   // That rule begins at 1 GiB. The smallest heap, which is quicker to fill, gets the memory of the default rule.
   const maxResidentMiB = Math.max(768, 2 * heapMiB);
   const settings = { quota: quotaMiB * MiB };
-  const execArgv = [`--max-old-space-size=${heapMiB}`, '--expose-gc', '--disable-warning=ExperimentalWarning'];
+  const execArgv = [`--max-old-space-size=${heapMiB}`, '--expose-gc'];
   /** @type {Members} */
   const cluster = await Cluster.start(new URL('member.mjs', import.meta.url), {
     size: 2,
-    execPath,
     execArgv,
     settings,
   });

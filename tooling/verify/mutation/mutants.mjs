@@ -19,8 +19,7 @@ const header = 'stryCov_9fa48 = globalThis.coverMutants; stryMutAct_9fa48 = (id)
  * @param {string[]} paths @param {string} cache @param {string} seed
  */
 export async function instrument(paths, cache, seed) {
-  // This is the last version that runs on Node 20.
-  const install = ['install', '--prefix', cache, '--ignore-scripts', `${instrumenter}@9.6.1`];
+  const install = ['install', '--prefix', cache, '--ignore-scripts', `${instrumenter}@10.3.0`];
   if (!existsSync(`${cache}/node_modules/${instrumenter}`)) await outputOf('npm', install);
   const { Instrumenter } = await import(pathToFileURL(createRequire(`${cache}/`).resolve(instrumenter)).href);
   const inputs = paths.map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }));

@@ -8,15 +8,15 @@ import { visit } from './tools.mjs';
 
 const ids = ['a', 'b', 'c'];
 export const nestLibraries = [
-  '@nestjs/common@12 @nestjs/core@12 @nestjs/platform-express@12 reflect-metadata rxjs typescript@6',
-  'express-session @types/express-session @types/node@20 ./vendor/raft-nestjs-*.tgz ./vendor/raft-adapters-*.tgz',
+  '@nestjs/common@12 @nestjs/core@12 @nestjs/platform-express@12 reflect-metadata rxjs typescript@7',
+  'express-session @types/express-session @types/node@26 ./vendor/raft-nestjs-*.tgz ./vendor/raft-adapters-*.tgz',
 ];
 
 /** Each instance in turn is restarted under load. @param {import('../install/project.mjs').Project} project */
 export async function nest(project) {
   await checkImportsAndTypes(project, needLibraries);
   project.write('main.ts', printedProgram('main.ts', 'nestjs.md', 'ts'));
-  const flags = '--strict --experimentalDecorators --emitDecoratorMetadata --module nodenext --target es2023';
+  const flags = '--strict --experimentalDecorators --emitDecoratorMetadata --module nodenext --target es2025';
   await project.run(`npx --no tsc -- main.ts --ignoreConfig ${flags} --types node --skipLibCheck`);
   const ports = await freePorts(6);
   const peers = ids.map((id, i) => `${id}=127.0.0.1:${ports[3 + i]}`).join(',');

@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
 import { printedLines, testingExamples } from '../install/manual.mjs';
-import { linkDriver, projectWithTarballs } from '../install/routes.mjs';
-import { nodeOf } from '../install/site.mjs';
+import { projectWithTarballs } from '../install/routes.mjs';
 import { allPassed } from '../install/test-runners.mjs';
 import { visit } from './tools.mjs';
 
@@ -55,9 +54,9 @@ it('runs a job under a lock', async () => {
 /** @param {Project} project @param {string} file @param {(text: string) => string} change */
 const edit = (project, file, change) => project.write(file, change(readFileSync(join(project.folder, file), 'utf8')));
 
-/** @param {Site} site @param {{ version: number, type: 'esm' | 'cjs', major: number }} template */
-export async function stockNest(site, { version, type, major }) {
-  const project = projectWithTarballs({ site, manager: 'npm', node: await nodeOf(major) }, `nest-${version}-${type}`);
+/** @param {Site} site @param {{ version: number, type: 'esm' | 'cjs' }} template */
+export async function stockNest(site, { version, type }) {
+  const project = projectWithTarballs({ site, manager: 'npm' }, `nest-${version}-${type}`);
   // Without `--no-observe`, the application would send telemetry to another host.
   const flags = version < 12 ? '' : `--type ${type} --no-observe --skip-skills`;
   await project.run(`npx -y @nestjs/cli@${version} new app -p npm --skip-install --skip-git ${flags} </dev/null`);
@@ -67,7 +66,6 @@ export async function stockNest(site, { version, type, major }) {
   await project.run('npm pkg delete devDependencies.oxlint devDependencies.oxlint-tsgolint');
   const compilers = version < 12 ? '@swc/jest @swc/core' : '';
   await project.run(`${printedLines('by hand').trim()} ./vendor/raft-nestjs-*.tgz ${compilers}`);
-  if (major === 20) linkDriver(project);
   addRaft(project, type === 'esm' ? '.js' : '');
   if (version < 12) addJestSettings(project);
 
@@ -125,13 +123,12 @@ async function serving(project, command, use) {
   }
 }
 
-/** @param {Site} site @param {number} major */
-export async function stockTypeScript(site, major) {
-  const project = projectWithTarballs({ site, manager: 'npm', node: await nodeOf(major) }, 'tsc');
-  await project.run(`${printedLines('by hand').trim()} typescript tsx@4 @types/node@${major}`);
+/** @param {Site} site */
+export async function stockTypeScript(site) {
+  const project = projectWithTarballs({ site, manager: 'npm' }, 'tsc');
+  await project.run(`${printedLines('by hand').trim()} typescript tsx@4 @types/node@26`);
   await project.run('npm pkg set type=module && npx --no tsc -- --init');
   edit(project, 'tsconfig.json', (text) => text.replace('"types": []', '"types": ["node"]'));
-  if (major === 20) linkDriver(project);
   project.write('service.test.ts', testingExamples().runners.find(({ name }) => name === 'Node')?.program ?? '');
   project.write(
     'app.ts',

@@ -17,7 +17,7 @@ export async function run({ root }) {
   const folder = mkdtempSync(join(tmpdir(), 'raft-image-'));
   chmodSync(folder, 0o755);
   try {
-    await createEnvironment(['nodejs=22'], join(folder, 'node'));
+    await createEnvironment(['nodejs=26'], join(folder, 'node'));
     copyWorkingTree(join(folder, 'src'));
     const env = { ...process.env, PATH: `${join(folder, 'node/bin')}:${process.env.PATH}` };
     execFileSync('deploy/build.sh', [join(folder, 'app')], { cwd: join(folder, 'src'), env, stdio: 'inherit' });

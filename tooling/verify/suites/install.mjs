@@ -1,8 +1,8 @@
 /**
  * Installs as a user would, with the lines that docs/guides/install.md prints, in empty folders outside the checkout.
  *
- *   npm run verify -- install            every check, on Node 20 and the current LTS (from conda-forge, by micromamba)
- *   npm run verify -- install --quick    tarballs, the git URL and the server once each, on this Node
+ *   npm run verify -- install            every check; `old-node` takes Node 24 from conda-forge, by micromamba
+ *   npm run verify -- install --quick    tarballs, the git URL and the server once each
  *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`; `git,map` means either
  */
 import { packages } from '../../scripts/lib/packages.mjs';
@@ -16,58 +16,55 @@ import {
   loaders,
   mapSet,
   minimalSet,
+  oldNode,
   otherRuntimes,
   serverSet,
   testRunners,
   updatedSet,
 } from '../install/routes.mjs';
-import { nodeOf, openSite, thisNode, yarn } from '../install/site.mjs';
+import { openSite, yarn } from '../install/site.mjs';
 import { adminSet, clientSet } from '../install/small-sets.mjs';
 import { yarnRefusals } from '../install/yarn.mjs';
 
-const oldest = 20;
-const lts = 24;
-
 /** @typedef {import('../install/routes.mjs').Route} Route */
-/** @typedef {{ name: string, major: number, manager: string, check: (route: Route) => Promise<unknown> }} Check */
+/** @typedef {{ name: string, manager: string, check: (route: Route) => Promise<unknown> }} Check */
 
-/** @type {(what: string, check: Check['check'], manager: string, major: number) => Check} */
-const checkOf = (what, check, manager, major) => ({ name: `${what} ${manager} node-${major}`, check, manager, major });
+/** @type {(what: string, check: Check['check'], manager: string) => Check} */
+const checkOf = (what, check, manager) => ({ name: `${what} ${manager}`, check, manager });
 
 // From git, npm takes several times as long as pnpm: it resolves the build tools without a lockfile.
 const quick = [
-  checkOf('tarballs', allTarballs, 'npm', thisNode.major),
-  checkOf('git', gitUrl, 'pnpm', thisNode.major),
-  checkOf('server', serverSet, 'pnpm', thisNode.major),
+  checkOf('tarballs', allTarballs, 'npm'),
+  checkOf('git', gitUrl, 'pnpm'),
+  checkOf('server', serverSet, 'pnpm'),
 ];
 
 const all = [
-  ...[oldest, lts].flatMap((major) => [
-    .../** @type {const} */ (['npm', 'pnpm']).flatMap((manager) => [
-      checkOf('map', mapSet, manager, major),
-      checkOf('server', serverSet, manager, major),
-      checkOf('testing', testRunners, manager, major),
-      checkOf('minimal', minimalSet, manager, major),
-      checkOf('tarballs', allTarballs, manager, major),
-      checkOf('git', gitUrl, manager, major),
-    ]),
-    checkOf('example kv', (route) => copiedExample(route, 'kv'), 'npm', major),
-    checkOf('example own-parts', (route) => copiedExample(route, 'own-parts'), 'npm', major),
-    checkOf('loaders', loaders, 'npm', major),
-    ...[...packages.values()].map((source) =>
-      checkOf(`alone ${source.folder}`, (route) => alone(route, source), major === lts ? 'npm' : 'pnpm', major),
-    ),
+  .../** @type {const} */ (['npm', 'pnpm']).flatMap((manager) => [
+    checkOf('map', mapSet, manager),
+    checkOf('server', serverSet, manager),
+    checkOf('testing', testRunners, manager),
+    checkOf('minimal', minimalSet, manager),
+    checkOf('tarballs', allTarballs, manager),
+    checkOf('git', gitUrl, manager),
   ]),
+  checkOf('example kv', (route) => copiedExample(route, 'kv'), 'npm'),
+  checkOf('example own-parts', (route) => copiedExample(route, 'own-parts'), 'npm'),
+  checkOf('loaders', loaders, 'npm'),
+  ...[...packages.values()].flatMap((source) =>
+    ['npm', 'pnpm'].map((manager) => checkOf(`alone ${source.folder}`, (route) => alone(route, source), manager)),
+  ),
   // With pnpm, a program cannot import a package that was not installed by name.
   ...[...packages.values()]
     .filter((source) => readmeOf(source).program !== undefined)
-    .map((source) => checkOf(`readme ${source.folder}`, (route) => runReadme(route, source), 'pnpm', oldest)),
-  ...['npm', 'pnpm', 'yarn'].map((manager) => checkOf('client', clientSet, manager, lts)),
-  ...['npm', 'pnpm'].map((manager) => checkOf('update', updatedSet, manager, lts)),
-  checkOf('admin', adminSet, 'npm', lts),
-  checkOf('refusals', yarnRefusals, 'yarn', lts),
-  checkOf('git npm-12', gitUrlWithNpm12, 'npm', lts),
-  checkOf('runtimes', otherRuntimes, 'npm', lts),
+    .map((source) => checkOf(`readme ${source.folder}`, (route) => runReadme(route, source), 'pnpm')),
+  ...['npm', 'pnpm', 'yarn'].map((manager) => checkOf('client', clientSet, manager)),
+  ...['npm', 'pnpm'].map((manager) => checkOf('update', updatedSet, manager)),
+  checkOf('admin', adminSet, 'npm'),
+  checkOf('refusals', yarnRefusals, 'yarn'),
+  checkOf('git npm-12', gitUrlWithNpm12, 'npm'),
+  checkOf('runtimes', otherRuntimes, 'npm'),
+  checkOf('old-node', oldNode, 'npm'),
 ];
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
@@ -79,13 +76,13 @@ export async function run({ args, log }) {
     return { passed: false, error: `no check matches "${args.join(' ')}"`, checks: all.map(({ name }) => name) };
   }
   const runtimes = checks.some(({ check }) => check === otherRuntimes) ? ['bun@1', 'deno@2'] : [];
-  const site = await openSite(['esbuild@0.28', 'tsx@4', yarn, ...runtimes]);
+  const site = await openSite(['esbuild@0.28', yarn, ...runtimes]);
   /** @type {string[]} */
   const failed = [];
-  const runCheck = async (/** @type {Check} */ { name, major, manager, check }) => {
+  const runCheck = async (/** @type {Check} */ { name, manager, check }) => {
     const started = performance.now();
     try {
-      const figures = await check(/** @type {Route} */ ({ site, manager, node: await nodeOf(major) }));
+      const figures = await check(/** @type {Route} */ ({ site, manager }));
       log(`ok     ${name} (${Math.round((performance.now() - started) / 1_000)} s) ${figures ?? ''}`);
     } catch (error) {
       failed.push(name);

@@ -16,16 +16,14 @@ import { serveRecords, startService } from '../../services/index.mjs';
 import { checkContents } from '../install/contents.mjs';
 import { Project } from '../install/project.mjs';
 import { runAllOfReadme, runQuickStart } from '../install/quick-start.mjs';
-import { linkDriver } from '../install/routes.mjs';
-import { commit, nodeOf, openSite, thisNode, yarn } from '../install/site.mjs';
+import { commit, openSite, yarn } from '../install/site.mjs';
 import { runClient } from '../install/small-sets.mjs';
 import { checkLowestVersions } from '../upgrade/lowest-versions.mjs';
 import { checkUpdates, installProjects } from '../upgrade/registry-updates.mjs';
 
 /** @typedef {import('../install/site.mjs').OpenSite} Site */
 
-/** The last version that runs on Node 20. */
-const verdaccio = 'verdaccio@6.8.0';
+const verdaccio = 'verdaccio@6.10.4';
 const quickStart = ['node', 'coordination'];
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
@@ -33,8 +31,8 @@ export async function run({ args, log }) {
   const released = await builtCheckout(args[0] ?? lastRelease(), log);
   await checkLowestVersions(released);
   const [port] = await freePorts(1);
-  const site = { ...(await openSite([verdaccio, 'tsx@4', yarn])), registry: `http://127.0.0.1:${port}/` };
-  const owner = new Project(site, 'owner', thisNode);
+  const site = { ...(await openSite([verdaccio, yarn])), registry: `http://127.0.0.1:${port}/` };
+  const owner = new Project(site, 'owner');
   const registry = await startRegistry(owner, site);
   return check(owner, site, released, log).finally(() => registry.kill());
 }
@@ -97,8 +95,6 @@ async function check(owner, site, released, log) {
     updated.filter((one) => !minor.includes(one)),
     [],
   );
-  // npm has removed the link, which its lockfile does not have.
-  if (thisNode.major === 20) linkDriver(user);
   await runQuickStart(user);
   match(await runDnsQuickStart(user), /hello/);
   await user.run(`node --input-type=module -e "import '@raft/adapters'"`);
@@ -167,18 +163,17 @@ async function release(owner, { repository, registry }, scope) {
 
 /** @param {Site} site @param {string} scope */
 async function runsQuickStart(site, scope) {
-  const user = new Project(site, scope.slice(1), thisNode);
+  const user = new Project(site, scope.slice(1));
   user.scope = scope;
   appendFileSync(join(user.folder, '.npmrc'), `${scope}:registry=${site.registry}\n`);
   await user.run(`npm install ${scope}/node ${scope}/coordination`);
-  if (thisNode.major === 20) linkDriver(user);
   await runQuickStart(user);
   return user;
 }
 
-/** On a Node that needs no SQLite driver, which Plug'n'Play could not take from the checkout. @param {Site} site @param {string} manager */
+/** @param {Site} site @param {string} manager */
 async function runsAllOfReadme(site, manager) {
-  const user = new Project(site, `readme-${manager}`, await nodeOf(24));
+  const user = new Project(site, `readme-${manager}`);
   await user.prepareFor(manager);
   const names = ['core', 'transport-tcp', 'storage-sqlite', ...quickStart].map((name) => `@raft/${name}`);
   await user.run(`${manager} add ${manager === 'pnpm' ? '--allow-build=protobufjs' : ''} ${names.join(' ')}`);
@@ -206,7 +201,7 @@ async function runDnsQuickStart(user) {
         .split('\n'),
     );
     user.writeProgram('dns.mts', block('ts'));
-    return await user.run(`DNS_SERVER=${dns.url} PORTS=${ports} tsx dns.mts`);
+    return await user.run(`DNS_SERVER=${dns.url} PORTS=${ports} node dns.mts`);
   } finally {
     await dns.stop();
   }

@@ -7,11 +7,9 @@
  *   npm run verify -- service NAME…     some of them
  */
 
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { printedLines } from '../install/manual.mjs';
-import { linkDriver, projectWithTarballs } from '../install/routes.mjs';
-import { openSite, thisNode } from '../install/site.mjs';
+import { projectWithTarballs } from '../install/routes.mjs';
+import { openSite } from '../install/site.mjs';
 import { nest, nestLibraries } from '../service/nest.mjs';
 import { oneMachine, replicas, threeMachines } from '../service/shapes.mjs';
 import { stockNest, stockTypeScript } from '../service/stock-projects.mjs';
@@ -20,15 +18,14 @@ import { next, pm2, watchAndBundle } from '../service/tools.mjs';
 /** @type {Record<string, (project: import('../install/project.mjs').Project, site: import('../install/site.mjs').OpenSite) => Promise<unknown>>} */
 const checks = {
   ...{ oneMachine, threeMachines, replicas, pm2, watchAndBundle, next, nest },
-  tscNode20: (_, site) => stockTypeScript(site, 20),
-  tscNode24: (_, site) => stockTypeScript(site, 24),
-  // The generator of Nest 12 needs Node 22 or newer.
-  nest11Node20: (_, site) => stockNest(site, { version: 11, type: 'cjs', major: 20 }),
-  nest12Node24: (_, site) => stockNest(site, { version: 12, type: 'esm', major: 24 }),
-  nest12JestNode24: (_, site) => stockNest(site, { version: 12, type: 'cjs', major: 24 }),
+  tsc: (_, site) => stockTypeScript(site),
+  // The lowest version that @raft/nestjs supports.
+  nest11: (_, site) => stockNest(site, { version: 11, type: 'cjs' }),
+  nest12: (_, site) => stockNest(site, { version: 12, type: 'esm' }),
+  nest12Jest: (_, site) => stockNest(site, { version: 12, type: 'cjs' }),
 };
 /** @type {Record<string, string>} */
-const installs = { pm2: 'pm2@6', next: 'next@16 react@19 react-dom@19', nest: nestLibraries.join(' ') };
+const installs = { pm2: 'pm2@7', next: 'next@16 react@19 react-dom@19', nest: nestLibraries.join(' ') };
 const handOverLimitMs = 1_000;
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
@@ -36,7 +33,7 @@ export async function run({ args, log }) {
   const unknown = args.filter((name) => !Object.hasOwn(checks, name));
   if (unknown.length > 0) return { passed: false, unknown, checks: Object.keys(checks) };
   const site = await openSite(['esbuild@0.28']);
-  const project = projectWithTarballs({ site, manager: 'npm', node: thisNode }, 'service');
+  const project = projectWithTarballs({ site, manager: 'npm' }, 'service');
   await project.run(printedLines('by hand'));
   /** @type {Record<string, unknown>} */
   const figures = {};
@@ -45,9 +42,6 @@ export async function run({ args, log }) {
     if (args.length > 0 && !args.includes(name)) continue;
     try {
       if (name in installs) await project.run(`npm install ${installs[name]}`);
-      // An installation removes the link.
-      if (thisNode.major === 20 && !existsSync(join(project.folder, 'node_modules/better-sqlite3')))
-        linkDriver(project);
       const figure = await check(project, site);
       figures[name] = figure;
       if (Array.isArray(figure) && Math.max(...figure) >= handOverLimitMs)

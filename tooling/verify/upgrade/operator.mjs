@@ -10,7 +10,6 @@ import { until } from '../../processes/until.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { printedLines, printedProgram } from '../install/manual.mjs';
 import { Project } from '../install/project.mjs';
-import { thisNode } from '../install/site.mjs';
 import { addresses, secrets } from '../service/shapes.mjs';
 import { quotaBytes, Workload } from './operator-workload.mjs';
 
@@ -32,7 +31,7 @@ class Deployment {
     this.#old = old;
     /** @type {(name: string, checkout: string) => Project} */
     const install = (name, checkout) => {
-      const project = new Project({ folder: this.folder, registry: '', tools: '' }, name, thisNode);
+      const project = new Project({ folder: this.folder, registry: '', tools: '' }, name);
       symlinkSync(join(checkout, 'tooling', 'node_modules'), join(project.folder, 'node_modules'));
       return project;
     };

@@ -1,11 +1,8 @@
 /** Updates projects from a registry, as people and update bots do. */
 import { deepStrictEqual, ok } from 'node:assert/strict';
-import { cpSync, existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync } from 'node:fs';
 import { checkContents } from '../install/contents.mjs';
 import { Project } from '../install/project.mjs';
-import { linkDriver } from '../install/routes.mjs';
-import { thisNode } from '../install/site.mjs';
 
 /** @typedef {import('../install/site.mjs').OpenSite} Site */
 /** @typedef {{ manager: string, names: string[], project: Project }} Installed */
@@ -28,7 +25,6 @@ function add(manager, names) {
 
 /** Resolves with the version of the engine that the member has. @param {Project} project */
 async function start(project) {
-  if (thisNode.major === 20 && !existsSync(join(project.folder, 'node_modules/better-sqlite3'))) linkDriver(project);
   return /^engine (.*)/m.exec(await project.run('node main.mjs'))?.[1];
 }
 
@@ -43,7 +39,7 @@ export async function installProjects(site, label, sets) {
   const projects = [];
   for (const manager of ['npm', 'pnpm']) {
     for (const names of sets) {
-      const project = new Project(site, `${label}-${manager}-${names.length}`, thisNode);
+      const project = new Project(site, `${label}-${manager}-${names.length}`);
       project.write('main.mjs', program);
       await project.prepareFor(manager);
       await project.run(add(manager, names));
@@ -64,9 +60,9 @@ export async function checkUpdates(site, projects, log) {
     const before = await start(project);
     /** @param {string} command */
     const updated = async (command) => {
-      const copy = new Project(site, `update-${crypto.randomUUID()}`, thisNode);
+      const copy = new Project(site, `update-${crypto.randomUUID()}`);
       cpSync(project.folder, copy.folder, { recursive: true, verbatimSymlinks: true });
-      await copy.run(`rm -f node_modules/better-sqlite3 && ${command}`);
+      await copy.run(command);
       return copy;
     };
     deepStrictEqual(

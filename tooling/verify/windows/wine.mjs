@@ -14,9 +14,9 @@ const timeoutMs = 600_000;
 export async function openWine(prefix) {
   if (spawnSync('wine', ['--version']).status !== 0)
     throw new Error('Wine is missing. On Debian, run: apt-get install --no-install-recommends wine wine64');
-  const home = join(root, '.cache', 'node-windows');
+  const home = join(root, '.cache', 'node-26-windows');
   if (!existsSync(join(home, 'node.exe')))
-    await createEnvironment(['--platform=win-64', '--no-deps', 'nodejs=22'], home);
+    await createEnvironment(['--platform=win-64', '--no-deps', 'nodejs=26'], home);
   const env = {
     ...process.env,
     WINEPREFIX: prefix,
