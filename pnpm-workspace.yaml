@@ -5,8 +5,8 @@ packages:
   - tooling/*
   - examples/*
 
-# Packages that may run their install scripts; everything else is refused. Those set to false may compile for
-# minutes, and only tests and benchmarks need them: tooling/scripts/lib/setup.mjs builds them before those run.
+# Packages that may run their install scripts; everything else is refused. sqlite3 may compile for minutes, and
+# only tests and benchmarks need it: tooling/scripts/lib/setup.mjs builds it before those run.
 allowBuilds:
   "@nxtedition/rocksdb": true
   classic-level: true
@@ -14,9 +14,9 @@ allowBuilds:
   msgpackr-extract: true
   pnpm: true
   protobufjs: true
-  better-sqlite3: false
   sqlite3: false
-  # Jest's file watcher comes prebuilt.
+  # These come prebuilt. The second is Jest's file watcher.
+  better-sqlite3: false
   "@parcel/watcher": false
 
 # Keyv's conformance suite imports neither, and its SQLite driver would be compiled with ours.

@@ -9,7 +9,7 @@ import preset, { omitsVariants } from './tooling/vitest/preset.ts';
 // Projects with one root share compiled modules. Otherwise each would compile the packages that it imports again.
 const fsModuleCachePath = mkdtempSync(join(tmpdir(), 'raft-test-modules-'));
 process.once('exit', () => rmSync(fsModuleCachePath, { recursive: true, force: true }));
-const experimental = { fsModuleCache: true, fsModuleCachePath };
+const moduleCache = { fsModuleCache: true, fsModuleCachePath };
 
 /** For `--project @raft/NAME`. */
 function byPackage() {
@@ -17,7 +17,11 @@ function byPackage() {
     const dir = join(root, folder);
     const { name } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
     // Vitest does not take the tags from a file that is extended.
-    return { extends: join(dir, 'vitest.config.ts'), root, test: { name, dir, tags: preset.test?.tags, experimental } };
+    return {
+      extends: join(dir, 'vitest.config.ts'),
+      root,
+      test: { name, dir, tags: preset.test?.tags, ...moduleCache },
+    };
   });
 }
 
@@ -37,14 +41,14 @@ function byIsolation() {
     const name = isolate ? 'isolated' : 'shared';
     // A project's own number of workers would override `--maxWorkers`.
     const { maxWorkers: _, ...test } = preset.test;
-    return { ...preset, root, test: { ...test, name, include, isolate, experimental } };
+    return { ...preset, root, test: { ...test, name, include, isolate, ...moduleCache } };
   });
 }
 
 export default defineConfig({
   test: {
     projects: process.argv.some((arg) => arg.startsWith('--project')) ? byPackage() : byIsolation(),
-    experimental,
+    ...moduleCache,
     maxWorkers: preset.test?.maxWorkers,
     ...(preset.test?.reporters && { reporters: preset.test.reporters }),
   },

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { transformSync } from 'rolldown/utils';
-import ts from 'typescript';
 
 /**
  * `seeds`: how many may be needed, when more than usual. `plan`: the faults and settings that the bug needs, when they
@@ -54,17 +53,7 @@ export function build(root, mutant) {
     const source = changed.get(name.replaceAll(sep, '/')) ?? readFileSync(join(core, 'src', name), 'utf8');
     const file = join(folder, 'dist', name.replace(/\.ts$/, '.js'));
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, transpiled(source));
+    writeFileSync(file, transformSync('module.ts', source).code);
   }
   return { url: pathToFileURL(join(folder, 'dist', 'index.js')).href, remove };
-}
-
-/**
- * The bundler's compiler is many times faster, but needs a library for `using` declarations.
- * @param {string} source
- */
-function transpiled(source) {
-  if (!/\busing \w+ =/.test(source)) return transformSync('module.ts', source, { target: 'es2023' }).code;
-  const compilerOptions = { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, verbatimModuleSyntax: true };
-  return ts.transpileModule(source, { compilerOptions }).outputText;
 }

@@ -38,11 +38,9 @@ async function runTarget(name, targetArgs) {
   if (target === undefined) {
     throw new Error(`usage: node tooling/scripts/run.mjs <pnpm|${targetNames.join('|')}> [arguments]`);
   }
-  const drivers = typeof target.drivers === 'function' ? target.drivers(targetArgs) : (target.drivers ?? []);
   await setUp({
     force: name === 'setup',
-    drivers,
-    optimization: target.optimization,
+    drivers: target.drivers ?? [],
     afterInstall: target.needsBuild ? build : undefined,
   });
   if (target.run !== undefined) return target.run(targetArgs);

@@ -4,13 +4,13 @@ import { root } from '../scripts/lib/workspace.mjs';
 
 const simulator = ['packages/testing/dist/simulator/cli.js', '--application', 'tooling/simulator/kv.mjs'];
 
-// CI runs its seeds on the newer Node, and a failure must replay wherever it is examined.
-it('a seed of the map gives the same trace in another process, and on another version of Node', async () => {
+// A failure must replay wherever it is examined.
+it('a seed of the map gives the same trace in another process', async () => {
   const [first, second] = await Promise.all(
-    [process.execPath, process.env.RAFT_NEWER_NODE ?? process.execPath].map(async (node, i) => {
+    [0, 10].map(async (frames) => {
       // A run of many seeds collects no stacks, and a replay does. In this seed, a job fails with an error that has one.
-      const args = [`--stack-trace-limit=${10 * i}`, ...simulator, '--seed', '500003', '--safety', '30000', '--trace'];
-      return (await outputOf(node, args, { cwd: root })).split('\n');
+      const args = [`--stack-trace-limit=${frames}`, ...simulator, '--seed', '500003', '--safety', '30000', '--trace'];
+      return (await outputOf(process.execPath, args, { cwd: root })).split('\n');
     }),
   );
   // The trace shows the digests of the map, and so any value that differs.

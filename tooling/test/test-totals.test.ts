@@ -10,7 +10,6 @@ import {
   summaryOf,
   type TestResult,
   totalsOf,
-  withOtherNode,
   withRerun,
 } from '../scripts/lib/test-totals.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
@@ -39,12 +38,6 @@ test.each([
   ['has an unhandled error', failing, { ...passing, errors: ['unhandled'] }, { passed: 1, failed: 1 }],
 ])('the totals are true when a rerun %s', (_, first, second, totals) => {
   expect(totalsOf(withRerun(first, second))).toMatchObject(totals);
-});
-
-test('a run on another Node adds its failures, and no passed test', () => {
-  expect(totalsOf(withOtherNode(passing, passing, 'Node 24'))).toMatchObject({ passed: 1, failed: 0 });
-  expect(summaryOf(withOtherNode(passing, failing, 'Node 24'))).toMatch(/^failed: on Node 24: a > x\n.*1 failed$/s);
-  expect(totalsOf(withOtherNode(passing, readReport('no-such-report'), 'Node 24')).failed).toBe(1);
 });
 
 test('the report of a real run has its unhandled rejections, retries, and failures outside of tests', {

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCaptured } from '../processes/command.mjs';
 import { vitest } from '../scripts/lib/targets.mjs';
-import { dependsOnNodeVersion } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { newFolder } from '../vitest/folders.ts';
 
@@ -41,12 +40,4 @@ test('npm test runs the quick tests of one package', { tags: ['variant'] }, asyn
     env: { ...command.env, RAFT_VARIANTS: '0', NO_COLOR: '1' },
   });
   expect({ code, output }).toEqual({ code: 0, output: expect.stringMatching(/left out.*Tests +\d+ passed \(/s) });
-});
-
-test.each([
-  ['packages/core/test/consensus/elections/terms.test.ts', false],
-  ['packages/coordination/test/cron/cron.test.ts', true],
-  ['packages/transport-tcp/test/transport.test.ts', true],
-])('whether CI also runs %s on the newer Node: %s', (file, expected) => {
-  expect(dependsOnNodeVersion(file)).toBe(expected);
 });

@@ -24,7 +24,7 @@ describe.each(packages)('%s', (folder) => {
       license: 'Apache-2.0',
       type: 'module',
       sideEffects: false,
-      engines: { node: '>=20.19' },
+      engines: { node: '>=26' },
       description: expect.any(String),
       publishConfig: { access: 'public' },
     });

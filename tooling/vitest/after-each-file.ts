@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, vi } from 'vitest';
-import { disableAsyncContexts } from './async-contexts.ts';
 import { removeFolders } from './folders.ts';
 import { makeExportsPlain } from './plain-exports.ts';
 import { dropTimers } from './virtual-clock.ts';
@@ -11,7 +10,6 @@ const realSetTimeout = setTimeout;
 // Files share workers. A node that one of them has left running would use a processor for as long as its timers fire.
 afterAll(() => {
   dropTimers();
-  disableAsyncContexts();
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllEnvs();

@@ -42,7 +42,7 @@ export async function bundle(entry, root = packageOf(entry instanceof URL ? file
       ssr: file,
       outDir,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { entryFileNames: 'program.mjs' } },
     },
   });

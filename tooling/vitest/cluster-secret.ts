@@ -233,15 +233,15 @@ export function testClusterSecret(make) {
   it('sends nothing to a server that has a trusted certificate and no secret', async () => {
     const authority = await security.createAuthority({ name: 'public', keyBits: 2048 });
     const { cert, key } = await security.issueCertificate({ authority, nodeId: 'b', hosts: [host, 'raft'] });
-    // Both make Node accept that server by default. Node 20 cannot change its authorities at run time.
+    // Both make Node accept that server by default.
     vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
     vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    const authorities = nodeTls.getCACertificates?.();
-    nodeTls.setDefaultCACertificates?.([authority.cert]);
+    const authorities = nodeTls.getCACertificates();
+    nodeTls.setDefaultCACertificates([authority.cert]);
     onTestFinished(() => {
       vi.unstubAllEnvs();
       vi.mocked(process.emitWarning).mockRestore();
-      nodeTls.setDefaultCACertificates?.(authorities);
+      nodeTls.setDefaultCACertificates(authorities);
     });
     const heard: Buffer[] = [];
     const otherServer = nodeTls.createServer({ cert, key, ALPNProtocols: ['h2'] }, (socket) =>

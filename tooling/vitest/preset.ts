@@ -16,8 +16,6 @@ const inThisFolder = (name: string): string => fileURLToPath(new URL(name, impor
 const quickFlags = [
   // In short tests, inlining costs the optimizing compiler more time than it saves.
   '--no-turbo-inlining',
-  // For the same reason, a function must run for longer before it is optimized. Later versions of Node lack this flag.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
   // Tests pass wrong options, let the listeners of jobs fail, and use the fake timers of `node:test`.
   ...['RaftOptionWarning', 'RaftQueueWarning', 'ExperimentalWarning'].map((name) => `--disable-warning=${name}`),
 ];
@@ -26,8 +24,8 @@ const quickFlags = [
 export default defineConfig({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
-  // Node 20 has no `using` declarations: compile them away as tsc does.
-  oxc: { target: 'es2023' },
+  // Node runs `using` declarations itself.
+  oxc: { target: 'esnext' },
   test: {
     include: ['test/**/*.test.ts', 'src/**/*.test.ts'],
     // `npm test` leaves out the slow files and the variants: see docs/internals/testing.md.

@@ -29,7 +29,7 @@ export function visit({ path, text }: Source, see: (node: ts.Node) => void): voi
     see(node);
     ts.forEachChild(node, each);
   };
-  each(ts.createSourceFile(path, text, ts.ScriptTarget.ES2023, true));
+  each(ts.createSourceFile(path, text, ts.ScriptTarget.ES2025, true));
 }
 
 /** The rows of the tables in a Markdown file that begin with code: their cells. */

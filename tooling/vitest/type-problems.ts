@@ -8,7 +8,7 @@ export function typeProblems(url: URL, more: ts.CompilerOptions = {}): string[] 
     skipLibCheck: true,
     noEmit: true,
     types: ['node'],
-    target: ts.ScriptTarget.ES2023,
+    target: ts.ScriptTarget.ES2025,
     module: ts.ModuleKind.NodeNext,
     ...more,
   };

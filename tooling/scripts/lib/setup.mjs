@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withLock } from './lock.mjs';
 import { pnpmCommand } from './pnpm.mjs';
@@ -8,11 +8,6 @@ import { root } from './workspace.mjs';
 
 /** Records the last installation. It is in node_modules, so that it is removed with it. */
 const stampFile = join(root, 'node_modules', '.setup-stamp');
-/** Exists if an installation may have compiled native modules without optimization. */
-const unoptimizedFile = join(root, 'node_modules', '.unoptimized');
-
-/** SQLite compiles in less than half the time. pnpm must not keep this slower build for other checkouts. */
-const withoutOptimization = { CFLAGS: '-O0', CXXFLAGS: '-O0', pnpm_config_side_effects_cache_readonly: 'true' };
 
 const lockfileAdvice =
   'If another version of pnpm has rewritten pnpm-lock.yaml, run "git stash -- pnpm-lock.yaml". If you have changed a dependency, run "npm run pnpm -- install".';
@@ -24,37 +19,23 @@ const lockfileAdvice =
  * @param {object} options
  * @param {boolean} [options.force]
  * @param {string[]} options.drivers
- * @param {import('./targets.mjs').Target['optimization']} [options.optimization]
  * @param {(() => Promise<void>) | undefined} [options.afterInstall]
  */
-export async function setUp({ force = false, drivers, optimization, afterInstall }) {
+export async function setUp({ force = false, drivers, afterInstall }) {
   const work = async () => {
-    if (optimization === 'required' && existsSync(unoptimizedFile)) {
-      process.stderr.write('removing node_modules, which `npm test` has installed without optimization\n');
-      rmSync(stampFile, { force: true });
-      // First the modules, so that an interruption cannot leave them without their mark.
-      for (const path of ['node_modules/.pnpm', 'node_modules'])
-        rmSync(join(root, path), { recursive: true, force: true });
-    }
     const [installed, ...built] = existsSync(stampFile) ? readFileSync(stampFile, 'utf8').split('\n') : [];
     const missing = drivers.filter((name) => !built.includes(name));
-    const optimizes = optimization !== 'skipped' || drivers.length === 0;
-    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers, optimizes);
+    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers);
     await afterInstall?.();
   };
   await withLock(root, work, () => process.stderr.write('waiting for another process to finish its set-up\n'));
 }
 
-/** @param {string[]} drivers @param {boolean} optimizes */
-async function install(drivers, optimizes) {
+/** @param {string[]} drivers */
+async function install(drivers) {
   const note = drivers.length > 0 ? `; ${drivers.join(' and ')} may compile, which can take some minutes` : '';
   process.stderr.write(`installing dependencies${note}\n`);
-  mkdirSync(join(root, 'node_modules'), { recursive: true });
-  if (!optimizes) writeFileSync(unoptimizedFile, '');
-  const env = {
-    pnpm_config_allow_builds: JSON.stringify(allowedBuilds(drivers)),
-    ...(!optimizes && withoutOptimization),
-  };
+  const env = { pnpm_config_allow_builds: JSON.stringify(allowedBuilds(drivers)) };
   const command = await pnpmCommand(['install', '--frozen-lockfile']);
   const { code, output } = await runWithProgress('installing', { ...command, env: { ...command.env, ...env } });
   if (code !== 0) {

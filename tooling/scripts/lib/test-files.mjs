@@ -22,18 +22,6 @@ export const isSlow = (file) => file.endsWith('.slow.test.ts');
 /** Whether the tag is on the whole file. @param {string} file */
 export const hasOnlyVariants = (file) => /^\/\/ @module-tag variant$/m.test(readFileSync(join(root, file), 'utf8'));
 
-/**
- * The engine, the map and the recipes are plain computation in virtual time, which is the same on every version of Node. That
- * does not hold for a test that uses Node's modules, its process, or its time zones.
- * @param {string} file
- */
-export function dependsOnNodeVersion(file) {
-  const isInVirtualTime = /^packages\/(core\/test\/(consensus|node|regressions)|(kv|coordination)\/test)\//.test(file);
-  return (
-    !isInVirtualTime || /'node:|\bprocess\.(?!env)|\bcron\b|timeZone/i.test(readFileSync(join(root, file), 'utf8'))
-  );
-}
-
 /** By package, the slow files that take only seconds and need no server. */
 const shortSlowFiles = {
   cli: ['directory', 'files', 'operations', 'recovery', 'wait'],

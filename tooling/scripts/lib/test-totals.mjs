@@ -51,18 +51,6 @@ export function withRerun(first, second) {
   return { ...first, tests, errors: [...first.errors, ...second.errors], flaky };
 }
 
-/**
- * Adds the failures of the same tests on another Node. What passes there is not counted a second time.
- * @param {Report} report
- * @param {Report} other
- * @param {string} node
- * @returns {Report}
- */
-export function withOtherNode(report, other, node) {
-  const failures = [...other.tests.filter(({ status }) => status === 'failed').map(lineOf), ...other.errors];
-  return { ...report, errors: [...report.errors, ...failures.map((failure) => `on ${node}: ${failure}`)] };
-}
-
 /** @param {Report} report */
 export function totalsOf({ tests, errors }) {
   const count = (/** @type {TestResult['status']} */ wanted) => tests.filter(({ status }) => status === wanted).length;
@@ -70,18 +58,13 @@ export function totalsOf({ tests, errors }) {
 }
 
 /**
- * One line for each of the files that took longest. A file that ran on two versions of Node has the sum of its times.
+ * One line for each of the files that took longest.
  * @param {Report[]} reports
  * @param {number} count
  */
 export function slowestFiles(reports, count) {
-  /** @type {Map<string, number>} */
-  const sums = new Map();
-  for (const { file, seconds } of reports.flatMap(({ files = [] }) => files)) {
-    sums.set(file, (sums.get(file) ?? 0) + seconds);
-  }
-  const slowest = [...sums].sort(([, a], [, b]) => b - a).slice(0, count);
-  return slowest.map(([file, seconds]) => `${seconds.toFixed(0).padStart(5)} s  ${file}`);
+  const slowest = reports.flatMap(({ files = [] }) => files).sort((a, b) => b.seconds - a.seconds);
+  return slowest.slice(0, count).map(({ file, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${file}`);
 }
 
 /** @param {TestResult} test */

@@ -10,13 +10,15 @@ const unsynced = { storage: { sync_writes: false } };
 const warning = 'a power cut can lose acknowledged writes';
 
 it("creates spans in the application's SDK, below the caller's span", async () => {
-  const sdk = requireIn('config').resolve('@opentelemetry/sdk-trace');
+  const load = (name: string) =>
+    `(await import(${JSON.stringify(requireIn('observability').resolve(`@opentelemetry/${name}`))})).default`;
   await using app = program(
     { dir: newFolder(), config: { observability: { tracing: { enabled: true, sample_rate: 0 } } } },
-    `const { default: sdk } = await import(${JSON.stringify(sdk)});
+    `const [api, hooks, sdk] = [${['api', 'context-async-hooks', 'sdk-trace'].map(load)}];
     const exporter = new sdk.InMemorySpanExporter();
     const provider = new sdk.TracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor({ exporter })] });
-    provider.register();
+    api.context.setGlobalContextManager(new hooks.AsyncLocalStorageContextManager());
+    api.trace.setGlobalTracerProvider(provider);
     const [owner, sharer] = [await raft.joinCluster(options), await raft.joinCluster(options)];
     for (const [name, { kv }] of Object.entries({ owner, sharer }))
       await provider.getTracer('app').startActiveSpan(name, (span) => kv.set('k', 1).then(() => span.end()));
