@@ -1,6 +1,6 @@
 /** Property tests that take a valid input, and replace one of its fields at a time by a wrong value. */
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { forgedLength, refuseForgedLengths } from './forged-length.ts';
 
 /** Named, so that a failure says which value caused it. Each use gets a new value, because the code may change it. */
@@ -128,7 +128,9 @@ export async function spoilEachField<T extends object>(
   const numRuns = examples.length + Number(longRun ?? draws);
   using unhandled = collectUnhandled();
   for (const path of pathsOf(sample)) {
-    const property = fc.asyncProperty(wrongValues, async (drawn) => {
+    let last: unknown;
+    const property = fc.property(wrongValues, async (drawn) => {
+      last = drawn;
       const wrong = (): unknown => (typeof drawn === 'string' ? values[drawn]() : JSON.parse(drawn.json));
       const run = (): unknown => check((valid) => replaced(valid, path, wrong()));
       await (drawn === 'forgedLength' || drawn === 'forgedCount' ? refuseForgedLengths(run) : run());
@@ -136,16 +138,12 @@ export async function spoilEachField<T extends object>(
     });
     // Fields get different values. A failure is not shrunk, because it may have ended what the test runs on.
     const ownSeed = seed + fc.hash(`${path} ${Object.keys(sample)}`);
-    const { failed, counterexample, errorInstance } = await fc.check(property, {
-      seed: ownSeed,
-      numRuns,
-      examples,
-      unbiased: true,
-      endOnFailure: true,
+    const parameters = { seed: ownSeed, numRuns, examples, plugins: [fc.unbiased()], endOnFailure: true };
+    await fc.assert(property, parameters).catch((report: Error) => {
+      const cause = report.cause ?? report;
+      const message = `with ${inspect(last)} at ${path.join('.')} (RAFT_SPOIL_SEED=${seed})`;
+      throw new Error(`${message}: ${(cause as Error).message}`, { cause });
     });
-    if (!failed) continue;
-    const message = `with ${inspect(counterexample?.[0])} at ${path.join('.')} (RAFT_SPOIL_SEED=${seed})`;
-    throw new Error(`${message}: ${(errorInstance as Error)?.message}`, { cause: errorInstance });
   }
 }
 

@@ -1,5 +1,5 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { type Cluster, startAlone, startCluster } from './support/cluster.js';
@@ -91,7 +91,7 @@ it.each(nodes)('a node that %s answers whatever the document allows, and more', 
       Object.fromEntries(operation.parameters.map(({ name, schema: one }) => [name, arbitraryOf(one)])),
       { requiredKeys: [] },
     );
-    const property = fc.asyncProperty(bodyOf(schema), query, async (body, parameters) => {
+    const property = fc.property(bodyOf(schema), query, async (body, parameters) => {
       const search = new URLSearchParams();
       for (const [name, value] of Object.entries(parameters)) search.set(name, String(value));
       search.set('timeout', '100ms');

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CommandRejected, RaftError } from '@raft/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyAt, bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import { type JsonValue, type KvCommand, type KvExpectation, KvStateMachine } from '../src/index.ts';
@@ -172,7 +172,7 @@ describe('the key-value state machine', () => {
   test('does what a plain map does, and each snapshot holds what was there when it was taken', async () => {
     const steps = fc.array(fc.record({ command: anyCommand, capture: fc.boolean() }), { maxLength: 60 });
     const sizes = fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 5 });
-    const property = fc.asyncProperty(steps, sizes, async (all, pieces) => {
+    const property = fc.property(steps, sizes, async (all, pieces) => {
       const machine = new KvStateMachine();
       const state = new Map<string, Held>();
       const captured: [AsyncIterable<Uint8Array>, unknown[]][] = [];
@@ -201,7 +201,7 @@ describe('the key-value state machine', () => {
       selector: (row) => row.key,
       maxLength: 300,
     });
-    const property = fc.asyncProperty(anyState, fc.nat(), async (rows, seed) => {
+    const property = fc.property(anyState, fc.nat(), async (rows, seed) => {
       const valid = rows.filter(({ key }) => !/\p{Surrogate}/u.test(key));
       const straight = new KvStateMachine();
       const detour = new KvStateMachine();

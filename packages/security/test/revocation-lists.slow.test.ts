@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { rmSync, truncateSync } from 'node:fs';
 import { revokeCertificates } from '@raft/security';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { longRunsOf } from '../../../tooling/vitest/spoil.ts';
 import { readLists, readListsSync } from '../src/revocation/list-file.js';
@@ -98,7 +98,7 @@ describe('reading', () => {
     expect(() => parseLists(Buffer.from(file()))).toThrow(reason);
   });
 
-  it('a spoiled file is rejected with a reason, or revokes nothing that its authority has not', () => {
+  it('a spoiled file is rejected with a reason, or revokes nothing that its authority has not', async () => {
     const samples = [Buffer.from(own), derOf(own), Buffer.from(base64Of(own)), joined(foreign, derOf(own))];
     const edit = fc.record({
       at: fc.nat(),
@@ -128,7 +128,7 @@ describe('reading', () => {
         }
       },
     );
-    fc.assert(property, longRunsOf(2_000));
+    await fc.assert(property, longRunsOf(2_000));
   });
 
   it('the ports of a node share one parsed list', async () => {

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { machineOf } from './support/machine.ts';
@@ -38,7 +38,7 @@ function attempt(machine, kind, script) {
 }
 
 it('commands do what they do to plain values, whatever failures, queries and restores come between', async () => {
-  const property = fc.asyncProperty(steps, async (list) => {
+  const property = fc.property(steps, async (list) => {
     let machine = machineOf(initial());
     let model = initial();
     for (const { seed, kind } of list) {
@@ -57,7 +57,7 @@ it('commands do what they do to plain values, whatever failures, queries and res
 });
 
 it('a member that restores a snapshot before each command stays equal to one that applies the log', async () => {
-  const property = fc.asyncProperty(steps, async (list) => {
+  const property = fc.property(steps, async (list) => {
     const applying = machineOf(initial());
     let restoring = machineOf(initial());
     for (const { seed, kind } of list) {
@@ -99,7 +99,7 @@ it('commands that search collections do what they do to plain values, and give o
     n: fc.nat(20),
     kind: fc.constantFrom('apply', 'apply', 'apply', 'apply', 'throw', 'unsupported', 'query', 'restore'),
   });
-  const property = fc.asyncProperty(fc.array(fc.noBias(step), { minLength: 15, maxLength: 25 }), async (list) => {
+  const property = fc.property(fc.array(fc.noBias(step), { minLength: 15, maxLength: 25 }), async (list) => {
     let machine = machineOf(filled());
     let model = filled();
     for (const { search, source, n, kind } of list) {

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { stateMachineConformance } from '@raft/testing/state-machine';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
@@ -161,7 +161,7 @@ describe('on a node', () => {
 
 it('a command does what it would do to plain objects; one that throws, and any query, leaves no trace', {
   tags: ['variant'],
-}, () => {
+}, async () => {
   const script = fc.record({ numbers: fc.array(fc.nat(steps.length - 1), { maxLength: 5 }), fails: fc.boolean() });
   const property = fc.property(fc.array(script, { maxLength: 6 }), (scripts) => {
     const { stateMachine } = stepper.create();
@@ -176,5 +176,5 @@ it('a command does what it would do to plain objects; one that throws, and any q
       expect(ordered(stateMachine.query({ type: 'all' }))).toStrictEqual(ordered(model));
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  await fc.assert(property, { seed: 1, numRuns: 400 });
 });

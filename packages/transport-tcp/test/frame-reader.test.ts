@@ -1,5 +1,5 @@
 import { type Frame, FrameKind } from '@raft/wire/transport';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { headerBytes } from '../src/frame.js';
 import { FrameReader } from '../src/frame-reader.js';
@@ -20,9 +20,9 @@ function pieces(bytes: Buffer, cuts: readonly number[]): Buffer[] {
 }
 
 describe('FrameReader', () => {
-  it('returns every frame, however the stream is split', () => {
+  it('returns every frame, however the stream is split', async () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 200 }), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(payloads, fc.array(fc.nat(2000), { maxLength: 30 }), (sent, cuts) => {
         const stream = Buffer.concat(sent.map((payload) => encodeFrame(FrameKind.message, payload)));
         const reader = new FrameReader(200);

@@ -4,7 +4,7 @@ import { heartbeat, plain } from '@raft/testing/internal';
 import { encodeMessage } from '@raft/wire';
 import { encodeHandshake } from '@raft/wire/internal';
 import { FrameKind } from '@raft/wire/transport';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LoggedNode, startNode } from './support/bench.js';
 import { encodeFrame } from './support/encode-frame.js';
@@ -37,7 +37,7 @@ describe('malformed frames: a misbehaving dialler', () => {
     const target = await startNode();
     const bytes = fc.uint8Array({ minLength: 1, maxLength: 3000 });
     await fc.assert(
-      fc.asyncProperty(bytes, (noise) => sayAll(target, noise)),
+      fc.property(bytes, (noise) => sayAll(target, noise)),
       { numRuns: 100 },
     );
     expect(target.node.received).toStrictEqual([]);
@@ -48,7 +48,7 @@ describe('malformed frames: a misbehaving dialler', () => {
     const target = await startNode();
     const bytes = fc.uint8Array({ minLength: 1, maxLength: 3000 });
     await fc.assert(
-      fc.asyncProperty(bytes, (noise) => sayAll(target, Buffer.concat([greeting, noise]))),
+      fc.property(bytes, (noise) => sayAll(target, Buffer.concat([greeting, noise]))),
       { numRuns: 100 },
     );
     expect(target.node.received).toStrictEqual([]);

@@ -7,7 +7,8 @@ import {
   type MessageType,
   type SnapshotMetadata,
 } from '@raft/core';
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 
 /* Generators of valid messages, biased towards edge values. */
 
@@ -49,8 +50,8 @@ const append = record({
   prevIndex: fc.nat(2 ** 40),
   prevTerm: fc.nat(1000),
   sizes: fc.array(fc.array(bytes, { minLength: 1, maxLength: 4 }), { maxLength: 4 }),
-  types: fc.infiniteStream(fc.constantFrom<EntryType>(0, 1, 2, 3, 4, 5)),
-  steps: fc.infiniteStream(fc.nat(3)),
+  types: fc.iterator(fc.constantFrom<EntryType>(0, 1, 2, 3, 4, 5), { minLength: Infinity }),
+  steps: fc.iterator(fc.nat(3), { minLength: Infinity }),
   trace,
   time,
 }).map(({ prevIndex, prevTerm, sizes, types, steps, trace, time }) => {

@@ -1,5 +1,6 @@
 import { isFatal } from '@raft/core';
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raft } from '../generated/raft.js';
 import {
@@ -51,7 +52,7 @@ const identity = { features, clusterId: name, nodeId, incarnation: name, session
 const u32 = fc.nat(0xffff_ffff);
 
 describe('the codec of handshakes', () => {
-  it('round-trips every handshake', () => {
+  it('round-trips every handshake', async () => {
     const handshakes = record({
       ...identity,
       versions: record({ min: u32, max: u32 }),
@@ -61,18 +62,18 @@ describe('the codec of handshakes', () => {
       lane: fc.constantFrom('control', 'log', 'snapshot'),
       channel: fc.string({ unit: 'binary', maxLength: 64 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(handshakes, (value) => {
         expect(decodeHandshake(encodeHandshake(value))).toStrictEqual(value);
       }),
     );
   });
 
-  it('round-trips every reply', () => {
+  it('round-trips every reply', async () => {
     const reason = fc.constantFrom('version', 'cluster', 'target', 'identity', 'limit', 'authentication', 'other');
     const refusal = fc.option(record({ reason, message: name }));
     const replies = record({ ...identity, version: u32, refusal });
-    fc.assert(
+    await fc.assert(
       fc.property(replies, (value) => {
         expect(decodeHandshakeReply(encodeHandshakeReply(value))).toStrictEqual(value);
       }),

@@ -1,5 +1,5 @@
 import { EntryBlock, RaftError } from '@raft/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { raft } from '../generated/raft.js';
@@ -28,8 +28,8 @@ const malformed = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED', deta
 const decoders = { decodeMessage, decodeHandshake, decodeHandshakeReply };
 
 describe('hostile bytes', () => {
-  it('a truncated message decodes to a shorter message or throws RAFT_CONNECTION_FAILED', () => {
-    fc.assert(
+  it('a truncated message decodes to a shorter message or throws RAFT_CONNECTION_FAILED', async () => {
+    await fc.assert(
       fc.property(anyMessage, fc.nat(), (message, cut) => {
         const bytes = encodeMessage(message);
         expectOrderly(decodeMessage, bytes.subarray(0, cut % bytes.length));
@@ -90,8 +90,8 @@ describe('hostile bytes', () => {
   it.each(Object.entries(decoders))(
     '%s throws only RAFT_CONNECTION_FAILED on random bytes',
     { tags: ['variant'] },
-    (_name, decode) => {
-      fc.assert(
+    async (_name, decode) => {
+      await fc.assert(
         fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => expectOrderly(decode, bytes)),
         { numRuns: rounds(2000) },
       );
@@ -100,9 +100,9 @@ describe('hostile bytes', () => {
 
   it('a message with changed bytes decodes to another message or throws RAFT_CONNECTION_FAILED', {
     tags: ['variant'],
-  }, () => {
+  }, async () => {
     const change = fc.record({ at: fc.nat(), to: fc.nat(255) });
-    fc.assert(
+    await fc.assert(
       fc.property(anyMessage, fc.array(change, { minLength: 1, maxLength: 5 }), (message, changes) => {
         const bytes = Buffer.from(encodeMessage(message));
         for (const { at, to } of changes) bytes[at % bytes.length] = to;

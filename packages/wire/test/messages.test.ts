@@ -1,5 +1,5 @@
 import { EntryBlock, type Message } from '@raft/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raft } from '../generated/raft.js';
 import { messageEncoder } from '../src/encoder.js';
@@ -19,8 +19,8 @@ function append(blocks: readonly EntryBlock[], term = 5): Message {
 }
 
 describe('every type of message', () => {
-  it.each(Object.entries(messages))('%s round-trips', (_type, arbitrary) => {
-    fc.assert(
+  it.each(Object.entries(messages))('%s round-trips', async (_type, arbitrary) => {
+    await fc.assert(
       fc.property(arbitrary, (message: Message) => {
         expect(decodeMessage(encodeMessage(message))).toStrictEqual(message);
       }),

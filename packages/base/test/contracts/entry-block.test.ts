@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { EntryBlock, EntryType, isFatal, type Proposal } from '@raft/base';
 import { blockHeaderBytes, entrySize } from '@raft/base/helpers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 
 const types = fc.constantFrom(...Object.values(EntryType));
@@ -32,8 +32,8 @@ function resealed(bytes: Buffer): Buffer {
 }
 
 describe('a block of entries', () => {
-  it('gives the same bytes for the same entries', () => {
-    fc.assert(
+  it('gives the same bytes for the same entries', async () => {
+    await fc.assert(
       fc.property(batches, (batch) => {
         const one = EntryBlock.encode(3, 2, times, batch);
         const two = EntryBlock.encode(3, 2, times, batch);
@@ -42,8 +42,8 @@ describe('a block of entries', () => {
     );
   });
 
-  it('gives a slice that equals a block encoded from the same entries', () => {
-    fc.assert(
+  it('gives a slice that equals a block encoded from the same entries', async () => {
+    await fc.assert(
       fc.property(batches, fc.nat(11), fc.nat(11), (batch, a, b) => {
         const block = EntryBlock.encode(7, 2, times, batch);
         const [from, to] = [Math.min(a, b) % batch.length, Math.max(a, b) % batch.length].sort((x, y) => x - y) as [
@@ -62,8 +62,8 @@ describe('a block of entries', () => {
     expect(block.slice(7, 7)).toBe(block);
   });
 
-  it('reports which entry types it contains', () => {
-    fc.assert(
+  it('reports which entry types it contains', async () => {
+    await fc.assert(
       fc.property(batches, (batch) => {
         const block = EntryBlock.encode(1, 1, times, batch);
         for (const type of Object.values(EntryType)) {
@@ -78,12 +78,12 @@ describe('a block of entries', () => {
     expect(() => EntryBlock.encode(1, 1, times, [entry])).toThrow(/256 bytes/);
   });
 
-  it('is unchanged after encoding and decoding', () => {
+  it('is unchanged after encoding and decoding', async () => {
     const places = fc.record({
       index: fc.integer({ min: 1, max: 2 ** 52 }),
       term: fc.integer({ min: 0, max: 2 ** 52 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(batches, places, fc.double({ noNaN: true }), (batch, { index, term }, clusterTime) => {
         const block = EntryBlock.encode(index, term, { ...times, clusterTime }, batch);
         const read = EntryBlock.decode(Uint8Array.from(block.bytes));
@@ -156,8 +156,8 @@ describe('corruption', () => {
     });
   });
 
-  it('arbitrary bytes are either decoded or rejected, and cause no unexpected error', () => {
-    fc.assert(
+  it('arbitrary bytes are either decoded or rejected, and cause no unexpected error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), (noise) => {
         const sealed = Buffer.concat([Buffer.alloc(4), Buffer.from([1, 0, 0, 0]), Buffer.from(noise)]);
         const error = corrupt(resealed(sealed));
@@ -194,8 +194,8 @@ describe('a block that is read in several ranges', () => {
     expect(lengthsRead.mock.calls.length).toBeLessThanOrEqual(3 * count);
   });
 
-  it('returns the same entries in whatever order the ranges are read', () => {
-    fc.assert(
+  it('returns the same entries in whatever order the ranges are read', async () => {
+    await fc.assert(
       fc.property(batches, fc.array(fc.tuple(fc.nat(), fc.nat())), (batch, questions) => {
         const block = EntryBlock.encode(5, 1, times, batch);
         for (const [start, length] of questions) {

@@ -10,7 +10,7 @@ import {
   type RaftErrorJson,
   raftErrorCodes,
 } from '@raft/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 const classifiers = { isFatal, isIndeterminate, isNoLeaderError, isNotLeaderError, isRetryable };
@@ -133,14 +133,14 @@ describe('RaftError.from', () => {
 });
 
 describe('the JSON form of errors', () => {
-  it('carries every error to another process', () => {
+  it('carries every error to another process', async () => {
     const options = fc.record({
       retryable: fc.boolean(),
       indeterminate: fc.boolean(),
       details: fc.dictionary(fc.string(), fc.nat()),
     });
     const codes = fc.constantFrom(...raftErrorCodes.filter((code) => code !== 'RAFT_NOT_LEADER'));
-    fc.assert(
+    await fc.assert(
       fc.property(codes, fc.string(), options, (code, message, given) => {
         const error = new RaftError(code, message, given);
         const read = RaftError.fromJSON(JSON.parse(JSON.stringify(error)) as RaftErrorJson);

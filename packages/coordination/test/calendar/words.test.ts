@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseExpression } from '../../src/calendar/expression.ts';
 
@@ -20,7 +20,7 @@ function outcome(field, text) {
   }
 }
 
-it.each([4, 5])('a name in field %i means its number, in any case, list and range', (field) => {
+it.each([4, 5])('a name in field %i means its number, in any case, list and range', async (field) => {
   const numbers = numbersByField[field];
   for (const [name, number] of numbers) expect(parse(field, name)).toEqual(parse(field, number));
   const names = fc.mixedCase(fc.constantFrom(...numbers.keys()));
@@ -28,10 +28,10 @@ it.each([4, 5])('a name in field %i means its number, in any case, list and rang
     const numbered = form.replaceAll('_', numbers.get(name.toLowerCase()));
     expect(outcome(field, form.replaceAll('_', name))).toEqual(outcome(field, numbered));
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
-it('any other word is rejected by its name, in any field, case, list and range', () => {
+it('any other word is rejected by its name, in any field, case, list and range', async () => {
   const starts = fc.constantFrom('5', 'H', 'x', ...numbersByField.flatMap((numbers) => [...numbers.keys()]));
   const ends = fc.oneof(fc.constantFrom('day', 'H', 'mon', 's'), fc.stringMatching(/^[a-km-z]{0,4}$/));
   const words = fc.mixedCase(fc.tuple(starts, ends).map((parts) => parts.join('')));
@@ -39,5 +39,5 @@ it('any other word is rejected by its name, in any field, case, list and range',
     fc.pre(word.length > 1 && !numbersByField[field].has(word.toLowerCase()));
     expect(() => parse(field, form.replaceAll('_', word))).toThrow(`'${word}' is not a`);
   });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });

@@ -1,5 +1,5 @@
 import { memoryStorage } from '@raft/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { LogWrite } from '../../src/consensus/state/effects.js';
 import { DurableLog } from '../../src/disk/durable-log.js';
@@ -74,7 +74,7 @@ const step = fc.record({
 
 it('the stored log is correct after any sequence of appends, truncations, compactions and installs', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
       const bench = new Bench();
       await bench.storage.open();
       for (const { type, count, back } of steps) {

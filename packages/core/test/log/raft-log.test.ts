@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BlockCache } from '../../src/log/block-cache.js';
 import { RaftLog } from '../../src/log/raft-log.js';
@@ -48,8 +48,8 @@ function texts(log: RaftLog, index: number, maxEntries: number, maxBytes: number
 }
 
 describe('the log, compared with an array as the model', () => {
-  it('holds the same entries after any run of appends, truncations, compactions and evictions', () => {
-    fc.assert(
+  it('holds the same entries after any run of appends, truncations, compactions and evictions', async () => {
+    await fc.assert(
       fc.property(operations, fc.integer({ min: 1, max: 9 }), fc.nat(400), (run, maxEntries, maxBytes) => {
         const log = new RaftLog();
         const model = new Model();
@@ -88,9 +88,9 @@ describe('the log, compared with an array as the model', () => {
     expect(log.cache.from(model.last + 1, 1, 1)).toBeUndefined();
   }
 
-  it('finds the first entry of a block that it lacks or that differs', () => {
+  it('finds the first entry of a block that it lacks or that differs', async () => {
     const terms = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         terms,
         fc.nat(11),
@@ -159,8 +159,8 @@ describe('the log, compared with an array as the model', () => {
 });
 
 describe('the cache', () => {
-  it('evicts down to its byte limit, but keeps the last block and the entries after the given index', () => {
-    fc.assert(
+  it('evicts down to its byte limit, but keeps the last block and the entries after the given index', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 200 }),
         fc.nat(3_000),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SizeIndex } from '../../src/log/size-index.js';
 
@@ -6,10 +6,10 @@ const markBytes = 64 * 1024;
 const sizes = fc.array(fc.integer({ min: 1, max: 50_000 }), { minLength: 1, maxLength: 40 });
 
 describe('the size index of a log', () => {
-  it('ends each read within its limit, for any mix of sizes, and after a truncation and a compaction', () => {
+  it('ends each read within its limit, for any mix of sizes, and after a truncation and a compaction', async () => {
     const size = fc.oneof(fc.integer({ min: 1, max: 30_000 }), fc.integer({ min: 500_000, max: 1_000_000 }));
     const mix = fc.array(size, { minLength: 1, maxLength: 60, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(mix, mix, fc.nat(), fc.nat(), (first, later, cut, compacted) => {
         const index = new SizeIndex();
         for (const [at, bytes] of first.entries()) index.append(at + 1, bytes);
@@ -32,8 +32,8 @@ describe('the size index of a log', () => {
     expect(index.endOfRead(1, 10_000, 4_000_000)).toBe(2_048);
   });
 
-  it('overestimates by less than 64 KiB, and never underestimates', () => {
-    fc.assert(
+  it('overestimates by less than 64 KiB, and never underestimates', async () => {
+    await fc.assert(
       fc.property(sizes, (blocks) => {
         const index = new SizeIndex();
         for (const [i, bytes] of blocks.entries()) index.append(i + 1, bytes);
@@ -47,8 +47,8 @@ describe('the size index of a log', () => {
     );
   });
 
-  it('finds an index after which the log has at most the given bytes', () => {
-    fc.assert(
+  it('finds an index after which the log has at most the given bytes', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(2_000_000), (blocks, wanted) => {
         const index = new SizeIndex();
         for (const [i, bytes] of blocks.entries()) index.append(i + 1, bytes);

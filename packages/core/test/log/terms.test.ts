@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LogPosition, TermIndex } from '../../src/log/terms.js';
 
@@ -39,8 +39,8 @@ const operations = fc.array(
 );
 
 describe('the term index of a log, compared with an array as the model', () => {
-  it('matches the model after any sequence of appends, truncations and compactions', () => {
-    fc.assert(
+  it('matches the model after any sequence of appends, truncations and compactions', async () => {
+    await fc.assert(
       fc.property(operations, fc.nat(5), fc.nat(3), (run, index, term) => {
         const start = { index, term };
         const terms = new TermIndex(start);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyAt, machineWith } from '../../../../tooling/vitest/kv-machine.ts';
 import type { KvPage, KvStateMachine } from '../../src/index.ts';
@@ -18,7 +18,7 @@ function allPages(machine: KvStateMachine, prefix: string, limit: number): { key
 }
 
 describe('a range', () => {
-  test('returns the keys with the prefix in order, at once and page by page, and counts them', () => {
+  test('returns the keys with the prefix in order, at once and page by page, and counts them', async () => {
     const alphabet = fc.constantFrom('a', 'b', '/', '\u0000', '~', 'é', '語', '\ue000', '\uffff', '😀', '🂡');
     const anyText = (minLength: number) => fc.string({ unit: alphabet, minLength, maxLength: 4 });
     const anyKeys = fc.uniqueArray(anyText(1), { maxLength: 200 });
@@ -30,7 +30,7 @@ describe('a range', () => {
       expect(pages).toBe(Math.max(1, Math.ceil(expected.length / limit)));
       expect(machine.query({ type: 'count', prefix })).toBe(expected.length);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   test('without a prefix is everything', () => {

@@ -1,5 +1,5 @@
 import { CommandRejected } from '@raft/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytesOf, cut } from '../../../../tooling/vitest/kv-machine.ts';
 import { times } from '../../../../tooling/vitest/lists.ts';
@@ -41,9 +41,9 @@ const pieces = [
 ];
 const byteString = fc.array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 3 }).map((parts) => parts.join(''));
 
-it('any bytes survive as a key and as a value', () => {
+it('any bytes survive as a key and as a value', async () => {
   const json = fc.json().map((text) => Buffer.from(` ${text}`).toString('latin1'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(byteString, json), (text) => {
       expect(byteKey(storedKey(text))).toBe(text);
       expect(bytesOfText(textOfBytes(Buffer.from(text, 'latin1'))).toString('latin1')).toBe(text);
@@ -51,8 +51,8 @@ it('any bytes survive as a key and as a value', () => {
   );
 });
 
-it('ranges are in byte order, now and in the past', () => {
-  fc.assert(
+it('ranges are in byte order, now and in the past', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(byteString, { maxLength: 40, size: 'max' }),
       byteString,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jsonValues, longRunsOf, spoilEachField } from '../../../../tooling/vitest/spoil.ts';
 import { accessChangesProblem } from '../../src/access/checks.ts';
@@ -42,12 +42,12 @@ it('any mix of commands and hand-written keys leaves the map and its copy alike,
     (maps) => maps.read(),
   ];
   const script = fc.array(fc.tuple(choice, choice, choice), { minLength: 40, maxLength: 40 });
-  const property = fc.asyncProperty(fc.integer({ min: 2, max: latestVersion }), script, async (version, steps) => {
+  const property = fc.property(fc.integer({ min: 2, max: latestVersion }), script, async (version, steps) => {
     const maps = new TwinMaps(version);
     for (const [action, ...choices] of steps) await pick(actions, action)(maps, ...choices);
     await maps.goOn();
   });
-  return fc.assert(property, { unbiased: true, ...longRunsOf(30) });
+  return fc.assert(property, { plugins: [fc.unbiased()], ...longRunsOf(30) });
 }, 600_000);
 
 const isOfQueue = ({ then }) => then?.[0].queue !== undefined;

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { RaftError } from '@raft/core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyAt, bytesOf, cut, machineWith } from '../../../../tooling/vitest/kv-machine.ts';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
@@ -125,7 +125,7 @@ describe('a snapshot', () => {
   test('with bytes changed, removed or repeated anywhere is rejected', { tags: ['variant'] }, async () => {
     const bytes = await bytesOf(someMachine().snapshot());
     const place = fc.nat(bytes.length - 1);
-    const property = fc.asyncProperty(place, fc.integer({ min: 1, max: 5_000 }), fc.nat(2), async (at, count, how) => {
+    const property = fc.property(place, fc.integer({ min: 1, max: 5_000 }), fc.nat(2), async (at, count, how) => {
       const end = Math.min(bytes.length, at + count);
       const piece = Buffer.from(bytes.subarray(at, end));
       for (let i = 0; how === 0 && i < piece.length; i++) piece[i]! ^= 0xff;

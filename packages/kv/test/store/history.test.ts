@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytesOf, cut } from '../../../../tooling/vitest/kv-machine.ts';
 import { KvStateMachine } from '../../src/index.ts';
@@ -73,7 +73,7 @@ it('after random transactions and snapshot restores, reads and watch events repr
   tags: ['variant'],
 }, async () => {
   const commands = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), { maxLength: 15 });
-  const property = fc.asyncProperty(commands, range, async (all, asked) => {
+  const property = fc.property(commands, range, async (all, asked) => {
     const straight = upgraded();
     let machine = upgraded();
     const states = new Map();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../../../../tooling/vitest/kv-machine.ts';
 import { times } from '../../../../tooling/vitest/lists.ts';
@@ -98,7 +98,7 @@ it('a read or watch of a past revision is either correct or fails as compacted, 
       outcomes.add('compacted');
     }
   };
-  const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
     const map = new LoneMap();
     await map.kv.setLimits({ historyMaxBytes: 4_000, historyMaxChanges: 25 });
     const state = new Map();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TreeBuilder } from '../../src/tree/builder.ts';
 import { maxWidth } from '../../src/tree/nodes.ts';
@@ -85,7 +85,7 @@ describe('a tree', () => {
     expect([...tree.peek().leaves()].every((leaf, i) => leaf === after[i])).toBe(true);
   });
 
-  test('holds what a map holds, in order, and its views never change', { tags: ['variant'] }, () => {
+  test('holds what a map holds, in order, and its views never change', { tags: ['variant'] }, async () => {
     const property = fc.property(fc.array(anyStep, { minLength: 1, maxLength: 12 }), anyKey, (steps, probe) => {
       const tree = new Tree<number>();
       const model = new Map<string, number>();
@@ -110,7 +110,7 @@ describe('a tree', () => {
       kept.push([tree.view(), model]);
       for (const [view, expected] of kept) expectSame(view, expected, keyOf(probe));
     });
-    fc.assert(property, { numRuns: 25 });
+    await fc.assert(property, { numRuns: 25 });
   });
 
   test('is built from ordered pairs of any number as if they had been set one by one', { tags: ['variant'] }, () => {

@@ -1,5 +1,5 @@
 import type { Configuration } from '@raft/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   ConfigurationHistory,
@@ -24,8 +24,8 @@ const operations = fc.array(
 );
 
 describe('the configurations of a log, compared with a list as the model', () => {
-  it('give the current configuration and the one at any index, also after a truncation', () => {
-    fc.assert(
+  it('give the current configuration and the one at any index, also after a truncation', async () => {
+    await fc.assert(
       fc.property(operations, fc.nat(5), (run, base) => {
         const history = new ConfigurationHistory({ index: base, configuration: configuration(0) });
         let model = [{ index: base, configuration: configuration(0) }];
@@ -99,8 +99,8 @@ describe('the configurations of a log, compared with a list as the model', () =>
 describe('a configuration as bytes', () => {
   const ids = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 8 }), { maxLength: 5 });
 
-  it('survives a round trip, and equal configurations give equal bytes', () => {
-    fc.assert(
+  it('survives a round trip, and equal configurations give equal bytes', async () => {
+    await fc.assert(
       fc.property(ids, fc.option(ids, { nil: undefined }), ids, (voters, oldVoters, learners) => {
         const shape = oldVoters === undefined ? { voters, learners } : { voters, oldVoters, learners };
         const bytes = encodeConfiguration(configurationOf(shape));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InflightWindow, Progress } from '../../../src/consensus/state/progress.js';
 
@@ -16,8 +16,8 @@ const operations = fc.array(
 );
 
 describe('the in-flight window, compared with a list as the model', () => {
-  it('counts and bounds what is in flight', () => {
-    fc.assert(
+  it('counts and bounds what is in flight', async () => {
+    await fc.assert(
       fc.property(
         operations,
         fc.integer({ min: 1, max: 60 }),

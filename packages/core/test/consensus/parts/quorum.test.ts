@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { electionResult, majority, majorityValue, quorumValue } from '../../../src/consensus/state/quorum.js';
 import { configurationOf } from '../harness/index.js';
@@ -32,8 +32,8 @@ describe('quorums, against brute force', () => {
     }
   });
 
-  it('the majority value is the largest value that a majority has reached', () => {
-    fc.assert(
+  it('the majority value is the largest value that a majority has reached', async () => {
+    await fc.assert(
       fc.property(someVoters, values, (voters, of) => {
         const reachedBy = (id: string): number => of[ids.indexOf(id)]!;
         const reached = [...new Set(of), 0].filter(
@@ -48,8 +48,8 @@ describe('quorums, against brute force', () => {
     expect(majorityValue([], () => 9)).toBe(0);
   });
 
-  it('the quorum value is the largest value that a majority of every voter set has reached', () => {
-    fc.assert(
+  it('the quorum value is the largest value that a majority of every voter set has reached', async () => {
+    await fc.assert(
       fc.property(configurations, values, (shape, of) => {
         const reachedBy = (id: string): number => of[ids.indexOf(id)]!;
         const reached = [0, ...of].filter((v) => isQuorum(shape, (id) => reachedBy(id) >= v));
@@ -58,8 +58,8 @@ describe('quorums, against brute force', () => {
     );
   });
 
-  it('an election is won by a quorum, lost when no quorum is left, and pending otherwise', () => {
-    fc.assert(
+  it('an election is won by a quorum, lost when no quorum is left, and pending otherwise', async () => {
+    await fc.assert(
       fc.property(configurations, ballots, (shape, ballot) => {
         const votes = new Map<string, boolean>();
         for (const [i, vote] of ballot.entries()) if (vote !== undefined) votes.set(ids[i]!, vote);
@@ -71,8 +71,8 @@ describe('quorums, against brute force', () => {
     );
   });
 
-  it('votes of non-voters change nothing', () => {
-    fc.assert(
+  it('votes of non-voters change nothing', async () => {
+    await fc.assert(
       fc.property(configurations, ballots, (shape, ballot) => {
         const votes = new Map<string, boolean>();
         for (const [i, vote] of ballot.entries()) if (vote !== undefined) votes.set(ids[i]!, vote);

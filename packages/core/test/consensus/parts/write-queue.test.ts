@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { OutgoingMessage } from '../../../src/consensus/state/effects.js';
 import { WriteQueue } from '../../../src/consensus/state/write-queue.js';
@@ -61,8 +61,8 @@ const operations = fc.array(
 );
 
 describe('the write queue', () => {
-  it('reports entries as durable only once they are on disk, and eventually writes the whole log', () => {
-    fc.assert(
+  it('reports entries as durable only once they are on disk, and eventually writes the whole log', async () => {
+    await fc.assert(
       fc.property(operations, (run) => {
         const bench = new Bench();
         for (const step of run) {

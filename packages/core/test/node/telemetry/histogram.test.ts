@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Histogram } from '../../../src/node/telemetry/histogram.js';
 
 describe('a histogram', () => {
-  it('gives percentiles that are off by at most five percent', () => {
+  it('gives percentiles that are off by at most five percent', async () => {
     const durations = fc.array(fc.double({ min: 0.01, max: 100_000, noNaN: true }), { minLength: 1, maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(durations, fc.constantFrom(0.5, 0.95, 0.99), (values, quantile) => {
         const histogram = new Histogram();
         for (const value of values) histogram.record(value);
