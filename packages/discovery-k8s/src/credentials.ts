@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import type { RequestOptions } from 'node:https';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { findHomeDir, KubeConfig, loadYaml } from '@kubernetes/client-node';
 import { proxyFor, viaProxy } from '@raft/base/helpers';
@@ -28,8 +29,19 @@ export class Credentials {
     [this.#tokenFile] = files.flatMap((file) => tokenFileIn(file, this.config.getCurrentUser()?.name) ?? []);
   }
 
-  /** Reads the token again, because such a file is rotated. */
-  async refresh(): Promise<void> {
+  /** The server and the options for one request. Tokens and certificates are read again, because their files are rotated. */
+  async current(): Promise<{ readonly server: string; readonly options: RequestOptions }> {
+    const cluster = this.config.getCurrentCluster();
+    if (!cluster) throw new Error('the kubeconfig names no cluster; check its current-context');
+    await this.#readToken();
+    const options: RequestOptions = {};
+    // The library caches its agents, and a cached one keeps the certificates that it was created with.
+    const uncached: KubeConfig = Object.create(this.config, { agentCache: { value: new Map() } });
+    await uncached.applyToHTTPSOptions(options);
+    return { server: cluster.server, options };
+  }
+
+  async #readToken(): Promise<void> {
     if (this.#tokenFile === undefined) return;
     const token = (await readFile(this.#tokenFile, 'utf8')).trim();
     const current = this.config.getCurrentUser();

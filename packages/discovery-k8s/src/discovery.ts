@@ -1,8 +1,9 @@
-import { CoreV1Api, DiscoveryV1Api, type KubeConfig, Watch } from '@kubernetes/client-node';
+import { json } from 'node:stream/consumers';
+import type { V1ConfigMap, V1EndpointSliceList } from '@kubernetes/client-node';
 import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registryDiscovery } from '@raft/core/discovery';
 import { Credentials } from './credentials.js';
-import { request } from './request.js';
+import { Rejection, request } from './request.js';
 import { addressTypeOf, nodesIn } from './slices.js';
 
 export interface K8sDiscoveryOptions {
@@ -48,20 +49,20 @@ class K8sBackend implements RegistryBackend {
   readonly bootstrapRecord?: NonNullable<RegistryBackend['bootstrapRecord']>;
   readonly #options: K8sDiscoveryOptions;
   readonly #credentials: Credentials;
-  readonly #config: KubeConfig;
-  readonly #selector: string;
+  /** The path and query that list the endpoint slices. */
+  readonly #slices: string;
   #ownAddress: string | undefined;
 
   constructor(options: K8sDiscoveryOptions) {
     const { kubeconfig, namespace, labelSelector, serviceName = 'raft', bootstrapRecord } = options;
     this.#options = options;
     this.#credentials = new Credentials(kubeconfig);
-    this.#config = this.#credentials.config;
     this.via = this.#credentials.via;
-    const { currentContext } = this.#config;
-    this.namespace = namespace ?? this.#config.getContextObject(currentContext)?.namespace ?? 'default';
+    const { config } = this.#credentials;
+    this.namespace = namespace ?? config.getContextObject(config.currentContext)?.namespace ?? 'default';
     const ofService = `kubernetes.io/service-name=${serviceName}`;
-    this.#selector = labelSelector === undefined ? ofService : `${ofService},${labelSelector}`;
+    const selector = labelSelector === undefined ? ofService : `${ofService},${labelSelector}`;
+    this.#slices = `/apis/discovery.k8s.io/v1/namespaces/${encodeURIComponent(this.namespace)}/endpointslices?labelSelector=${encodeURIComponent(selector)}`;
     if (bootstrapRecord !== undefined) this.bootstrapRecord = this.#recordIn(bootstrapRecord);
   }
 
@@ -74,33 +75,21 @@ class K8sBackend implements RegistryBackend {
 
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     if (after !== undefined) await this.#change(after, signal);
-    await this.#credentials.refresh();
-    const api = this.#config.makeApiClient(DiscoveryV1Api);
-    const which = { namespace: this.namespace, labelSelector: this.#selector };
-    const { items, metadata } = await request(signal, (options) => api.listNamespacedEndpointSlice(which, options));
+    const { items, metadata } = await this.#send<V1EndpointSliceList>(this.#slices, signal);
     const found = nodesIn(items, this.#options.portName ?? 'raft', addressTypeOf(this.#ownAddress));
     return { ...found, position: metadata?.resourceVersion ?? '0' };
   }
 
+  async #send<T>(path: string, signal: AbortSignal, patch?: object): Promise<T> {
+    return (await json(await request(this.#credentials, path, signal, patch))) as T;
+  }
+
   #recordIn(name: string): NonNullable<RegistryBackend['bootstrapRecord']> {
-    const which = { namespace: this.namespace, name };
-    const client = async (): Promise<CoreV1Api> => {
-      await this.#credentials.refresh();
-      return this.#config.makeApiClient(CoreV1Api);
-    };
+    const path = `/api/v1/namespaces/${encodeURIComponent(this.namespace)}/configmaps/${encodeURIComponent(name)}`;
     return {
       name: `the ConfigMap ${this.namespace}/${name}`,
-      async read(signal) {
-        const api = await client();
-        const { data } = await request(signal, (options) => api.readNamespacedConfigMap(which, options));
-        return data?.cluster || null;
-      },
-      async write(cluster, signal) {
-        const api = await client();
-        await request(signal, (options) =>
-          api.patchNamespacedConfigMap({ ...which, body: { data: { cluster } } }, options),
-        );
-      },
+      read: async (signal) => (await this.#send<V1ConfigMap>(path, signal)).data?.cluster || null,
+      write: async (cluster, signal) => void (await this.#send(path, signal, { data: { cluster } })),
     };
   }
 
@@ -110,33 +99,28 @@ class K8sBackend implements RegistryBackend {
   async #change(version: string, signal: AbortSignal): Promise<void> {
     const { refreshIntervalMs = 30_000, watch = true } = this.#options;
     if (!watch) return pause(refreshIntervalMs, signal);
-    const changed = new AbortController();
-    const path = `/apis/discovery.k8s.io/v1/namespaces/${this.namespace}/endpointslices`;
-    const query = { labelSelector: this.#selector, resourceVersion: version, allowWatchBookmarks: true };
-    const onEvent = (type: string): void => {
-      if (type !== 'BOOKMARK') changed.abort();
-    };
-    let refusal: Error | undefined;
-    const onEnd = (error: (Error & { readonly statusCode?: number }) | null): void => {
-      if (error?.statusCode !== undefined && error.statusCode !== 410) refusal = error;
-      changed.abort();
-    };
-    const agents: { destroy?(): void }[] = [];
-    const config: KubeConfig = Object.create(this.#config, {
-      applyToFetchOptions: {
-        value: async (options: object) => {
-          const given = await this.#config.applyToFetchOptions(options);
-          agents.push(given.agent as { destroy?(): void });
-          return given;
-        },
-      },
-    });
-    const watching = new Watch(config).watch(path, query, onEvent, onEnd);
-    watching.catch(onEnd);
-    await pause(refreshIntervalMs, AbortSignal.any([signal, changed.signal]));
-    watching.then((controller) => controller.abort()).catch(() => {});
-    // Until the server starts to respond, destroying the agent is the only way to cancel the request.
-    for (const agent of agents) agent.destroy?.();
+    const ended = new AbortController();
+    const watching = AbortSignal.any([signal, ended.signal]);
+    let refusal: Rejection | undefined;
+    void this.#nextEvent(version, watching)
+      .catch((error: unknown) => {
+        if (error instanceof Rejection && error.code !== 410) refusal = error;
+      })
+      .finally(() => ended.abort());
+    await pause(refreshIntervalMs, watching);
+    ended.abort();
     if (refusal !== undefined) throw new Error(`the watch was rejected: ${refusal.message}`, { cause: refusal });
+  }
+
+  async #nextEvent(version: string, signal: AbortSignal): Promise<void> {
+    const path = `${this.#slices}&watch=true&allowWatchBookmarks=true&resourceVersion=${encodeURIComponent(version)}`;
+    const input = await request(this.#credentials, path, signal);
+    // Not `readline`, which also splits lines at U+2028.
+    let rest = '';
+    for await (const chunk of input.setEncoding('utf8')) {
+      const lines = `${rest}${chunk}`.split('\n');
+      rest = lines.pop()!;
+      if (lines.some((line) => line.trim() !== '' && JSON.parse(line).type !== 'BOOKMARK')) return;
+    }
   }
 }

@@ -1,39 +1,72 @@
-import { STATUS_CODES } from 'node:http';
-import { ApiException, Observable, type ObservableMiddleware, PatchStrategy } from '@kubernetes/client-node';
+/**
+ * Requests go through `node:http`, with the agent and the credentials that the client library derives from the kubeconfig.
+ * The library's own requests use undici, where a watch or a TLS handshake that gets no response cannot be cancelled, and
+ * where a SOCKS proxy to an IP address throws outside of any promise.
+ */
+import http, { type IncomingMessage, STATUS_CODES } from 'node:http';
+import https from 'node:https';
+import { text } from 'node:stream/consumers';
+import { onAbort } from '@raft/base/helpers';
+import type { Credentials } from './credentials.js';
 
-/** Sends one request that `signal` cancels. A rejection becomes an error with the server's message. */
-export async function request<T>(
+/** A response whose status is not a success. The message is the server's, in one line. */
+export class Rejection extends Error {
+  readonly code: number;
+
+  constructor(code: number, body: string) {
+    super([`${code} ${STATUS_CODES[code] ?? ''}`.trimEnd(), ...messageIn(body)].join(': '));
+    this.code = code;
+  }
+}
+
+/** Sends a GET, or a merge patch if `patch` is given. `signal` cancels the request and the reading of its response. */
+export async function request(
+  credentials: Credentials,
+  path: string,
   signal: AbortSignal,
-  send: (options: { middleware: ObservableMiddleware[] }) => Promise<T>,
-): Promise<T> {
-  const middleware: ObservableMiddleware = {
-    pre: (context) => {
-      context.setSignal(signal);
-      if (context.getHttpMethod() === 'PATCH') context.setHeaderParam('Content-Type', PatchStrategy.MergePatch);
-      return new Observable(Promise.resolve(context));
-    },
-    post: (context) => new Observable(Promise.resolve(context)),
+  patch?: object,
+): Promise<IncomingMessage> {
+  const { server, options } = await credentials.current();
+  const url = new URL(server.replace(/\/$/, '') + path);
+  const headers = {
+    ...options.headers,
+    Accept: 'application/json',
+    'User-Agent': 'raft-discovery-k8s',
+    ...(patch && { 'Content-Type': 'application/merge-patch+json' }),
   };
+  signal.throwIfAborted();
+  const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
+  // A request that waits for a proxy's tunnel does not report its cancellation.
+  const stopListening = onAbort(signal, reject);
   try {
-    return await send({ middleware: [middleware] });
-  } catch (error) {
-    // node-fetch quotes the header.
-    if (/is not a legal HTTP header value/.test(String(error))) {
+    (url.protocol === 'https:' ? https : http)
+      .request(url, { ...options, method: patch ? 'PATCH' : 'GET', headers, signal }, resolve)
+      .on('error', reject)
+      .end(patch && JSON.stringify(patch));
+    const response = await promise;
+    const { statusCode = 0 } = response;
+    if (statusCode >= 300) throw new Rejection(statusCode, await text(response));
+    return response;
+  } catch (cause) {
+    if (cause instanceof Rejection || signal.aborted) throw cause;
+    const { code, message } = cause as NodeJS.ErrnoException;
+    if (code === 'ERR_INVALID_CHAR') {
       throw new Error(
         'the token has a character that an HTTP header cannot carry, such as a line break; copy it again',
       );
     }
-    throw error instanceof ApiException ? Object.assign(new Error(reasonOf(error)), { code: error.code }) : error;
+    const failure = `request to ${url.origin}${url.pathname} failed, reason: ${message || code}`;
+    throw Object.assign(new Error(failure), { code });
+  } finally {
+    stopListening();
   }
 }
 
-/** The server's message in one line. The library's own message also includes the headers. */
-function reasonOf({ code, body }: ApiException<unknown>): string {
-  const status = `${code} ${STATUS_CODES[code] ?? ''}`.trimEnd();
+function messageIn(body: string): string[] {
   try {
-    const { message } = JSON.parse(String(body)) as { readonly message?: unknown };
-    return typeof message === 'string' ? `${status}: ${message}` : status;
+    const { message } = JSON.parse(body) as { readonly message?: unknown };
+    return typeof message === 'string' ? [message] : [];
   } catch {
-    return status;
+    return [];
   }
 }

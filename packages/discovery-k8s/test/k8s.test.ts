@@ -1,11 +1,14 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
+import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Discovery, DiscoveryChange } from '@raft/core';
+import { createAuthority, issueCertificate } from '@raft/security';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { type K8sDiscoveryOptions, k8sDiscovery } from '../src/index.js';
 
@@ -15,18 +18,25 @@ function changesOf(discovery: Discovery): () => Promise<DiscoveryChange | undefi
 }
 
 /** For what a real API server cannot be made to do. */
-async function discoveryAt(server: Server, options: K8sDiscoveryOptions = {}): Promise<Discovery> {
+async function discoveryAt(
+  server: Server,
+  options: K8sDiscoveryOptions = {},
+  more: (port: number) => object = () => ({}),
+): Promise<Discovery> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const folder = mkdtempSync(join(tmpdir(), 'raft-k8s-'));
   const kubeconfig = join(folder, 'config');
-  const cluster = {
-    server: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    'insecure-skip-tls-verify': true,
-  };
+  const { port } = server.address() as AddressInfo;
+  const cluster = { server: `http://127.0.0.1:${port}`, 'insecure-skip-tls-verify': true, ...more(port) };
   const contexts = [{ name: 'stub', context: { cluster: 'stub', user: 'stub' } }];
   writeFileSync(
     kubeconfig,
-    JSON.stringify({ 'current-context': 'stub', contexts, clusters: [{ name: 'stub', cluster }] }),
+    JSON.stringify({
+      'current-context': 'stub',
+      contexts,
+      clusters: [{ name: 'stub', cluster }],
+      users: [{ name: 'stub', user: {} }],
+    }),
   );
   const discovery = k8sDiscovery({ kubeconfig, ...options });
   onTestFinished(async () => {
@@ -37,14 +47,48 @@ async function discoveryAt(server: Server, options: K8sDiscoveryOptions = {}): P
   return discovery;
 }
 
-it('disconnects from a server that does not respond', async () => {
+it.for(['http', 'https'])('disconnects from an %s server that does not respond', async (scheme) => {
   const sockets: Socket[] = [];
   const silent = createServer((socket) => sockets.push(socket.on('error', () => {}).resume()));
-  const discovery = await discoveryAt(silent, { timeoutMs: 300 });
+  const discovery = await discoveryAt(silent, { timeoutMs: 300 }, (port) => ({
+    server: `${scheme}://127.0.0.1:${port}`,
+  }));
   holdTimeouts();
   void once(silent, 'connection').then(() => vi.advanceTimersByTime(300));
   await expect(discovery.start()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE' });
   await expect.poll(() => sockets.map(({ closed }) => closed)).toEqual([true]);
+});
+
+it.for(['no response', 'a bookmark'])('leaves no socket after a stop during a watch with %s', async (answer) => {
+  const sockets: Socket[] = [];
+  const watched = Promise.withResolvers<void>();
+  const server = createHttpServer((request, response) => {
+    if (!request.url?.includes('watch=true')) return void response.end('{"items":[]}');
+    if (answer === 'a bookmark') response.write('{"type":"BOOKMARK"}\n', () => watched.resolve());
+    else watched.resolve();
+  }).on('connection', (socket) => sockets.push(socket));
+  const discovery = await discoveryAt(server);
+  await discovery.start();
+  void changesOf(discovery)();
+  await watched.promise;
+  await discovery.stop();
+  await expect.poll(() => sockets.filter(({ closed }) => !closed)).toEqual([]);
+});
+
+it('reads a certificate file again for each request', async () => {
+  const [former, authority] = [await createAuthority(), await createAuthority()];
+  const file = join(newFolder(), 'ca.pem');
+  const credentials = await issueCertificate({ authority, nodeId: 'server', hosts: ['127.0.0.1'] });
+  const server = createHttpsServer(credentials, (_, response) => response.end('{"items":[]}'));
+  const discovery = await discoveryAt(server, { watch: false }, (port) => ({
+    server: `https://127.0.0.1:${port}`,
+    'insecure-skip-tls-verify': false,
+    'certificate-authority': file,
+  }));
+  writeFileSync(file, former.cert);
+  await expect(discovery.start()).rejects.toThrow(/127\.0\.0\.1.*certificate/);
+  writeFileSync(file, authority.cert);
+  await discovery.start();
 });
 
 it('lists again after a watch from an expired version', async () => {

@@ -81,7 +81,7 @@ describe('the way to the leader', () => {
     expect((await exchange(follower, { path: 'http://shop.test/orders?a=1' })).text).toBe('/orders?a=1');
   });
 
-  it.runIf(process.allowedNodeEnvironmentFlags.has('--use-env-proxy'))('leads through HTTP_PROXY', async () => {
+  it('leads through HTTP_PROXY', async () => {
     const asked: string[] = [];
     const server = createServer(({ url }, response) => response.end(void asked.push(url)));
     server.on('connect', ({ url }, socket) => socket.end('HTTP/1.1 502 No\r\n\r\n', void asked.push(url)));

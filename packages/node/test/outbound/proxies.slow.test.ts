@@ -7,7 +7,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { newFolder } from '../../../../tooling/vitest/folders.ts';
 
 const fixture = fileURLToPath(new URL('every-client.mjs', import.meta.url));
-const nodeHasProxies = process.allowedNodeEnvironmentFlags.has('--use-env-proxy');
 
 /** Counts its connections, and rejects each. It stands in for a server or a proxy. */
 async function rejecting() {
@@ -45,12 +44,8 @@ test.for([
   expect(target.connections).toBeGreaterThanOrEqual(errors.length);
 });
 
-test.runIf(nodeHasProxies)(
-  'every client uses the proxy with the switch, and names it',
-  { timeout: 60_000 },
-  async () => {
-    const { target, proxy, errors, naming } = await callAll(['HTTP_PROXY'], { NODE_USE_ENV_PROXY: '1' });
-    expect([target.connections, naming]).toEqual([0, errors]);
-    expect(proxy.connections).toBeGreaterThanOrEqual(errors.length);
-  },
-);
+test('every client uses the proxy with the switch, and names it', { timeout: 60_000 }, async () => {
+  const { target, proxy, errors, naming } = await callAll(['HTTP_PROXY'], { NODE_USE_ENV_PROXY: '1' });
+  expect([target.connections, naming]).toEqual([0, errors]);
+  expect(proxy.connections).toBeGreaterThanOrEqual(errors.length);
+});

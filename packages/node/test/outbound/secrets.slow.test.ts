@@ -195,28 +195,25 @@ test('malformed credentials are not quoted', async () => {
   }
 });
 
-test.runIf('setGlobalProxyFromEnv' in http).for([407, 502, 'nothing'])(
-  'a proxy that answers %s does not expose its password',
-  async (status) => {
-    const proxy = await faultyServer('http');
-    const { url } = await faultyServer('https');
-    const tunnel = vi.fn((_, socket) =>
-      socket.on('error', () => {}).end(status === 'nothing' ? '' : `HTTP/1.1 ${status} No\r\n\r\n`),
-    );
-    proxy.server.on('connect', tunnel);
-    const login = proxy.url.replace('//', `//user:${secret}@`);
-    onTestFinished(http.setGlobalProxyFromEnv({ http_proxy: login, https_proxy: login }));
-    const timeoutMs = 2_000;
-    for (const call of [
-      () => consulDiscovery({ url, timeoutMs }).start(),
-      () => etcdDiscovery({ endpoints: [url], timeoutMs }).start(),
-      () => k8sDiscovery({ kubeconfig: kubeconfigFor(url), timeoutMs }).start(),
-      () => connectClient({ endpoints: url, connectTimeoutMs: 1_000 }),
-      () => adminClient({ url, timeoutMs }).status(),
-    ]) {
-      tunnel.mockClear();
-      await new Output().fails(call);
-      expect(tunnel).toHaveBeenCalled();
-    }
-  },
-);
+test.for([407, 502, 'nothing'])('a proxy that answers %s does not expose its password', async (status) => {
+  const proxy = await faultyServer('http');
+  const { url } = await faultyServer('https');
+  const tunnel = vi.fn((_, socket) =>
+    socket.on('error', () => {}).end(status === 'nothing' ? '' : `HTTP/1.1 ${status} No\r\n\r\n`),
+  );
+  proxy.server.on('connect', tunnel);
+  const login = proxy.url.replace('//', `//user:${secret}@`);
+  onTestFinished(http.setGlobalProxyFromEnv({ http_proxy: login, https_proxy: login }));
+  const timeoutMs = 2_000;
+  for (const call of [
+    () => consulDiscovery({ url, timeoutMs }).start(),
+    () => etcdDiscovery({ endpoints: [url], timeoutMs }).start(),
+    () => k8sDiscovery({ kubeconfig: kubeconfigFor(url), timeoutMs }).start(),
+    () => connectClient({ endpoints: url, connectTimeoutMs: 1_000 }),
+    () => adminClient({ url, timeoutMs }).status(),
+  ]) {
+    tunnel.mockClear();
+    await new Output().fails(call);
+    expect(tunnel).toHaveBeenCalled();
+  }
+});
