@@ -1,10 +1,11 @@
 /** Compares the state machine, under faults, with a plain database that runs each command in a transaction of its own. */
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { CommandRejected } from '@raft/core';
 import { expect, onTestFinished, vi } from 'vitest';
 import { Rng } from '../../../packages/testing/src/simulator/engine/random.ts';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
-import { applicationOf, callOf, Driver, filesOf, folders, openIn, runAll, watchStatements } from './machines.ts';
+import { applicationOf, callOf, filesOf, folders, openIn, runAll, watchStatements } from './machines.ts';
 
 const schema = `
   CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT UNIQUE ON CONFLICT ROLLBACK);
@@ -54,7 +55,7 @@ const dump = (sql) =>
 
 /** Gives `work` a new connection, so that nothing but the file is carried over. */
 function plainly(path, work) {
-  const database = new Driver(path);
+  const database = new DatabaseSync(path);
   try {
     database.exec('PRAGMA synchronous = OFF');
     return work(database, (text) => {

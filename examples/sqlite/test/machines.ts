@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { onTestFinished } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { SqliteMachine } from '../src/sqlite-machine.js';
@@ -38,25 +38,19 @@ export function filesOf(machine) {
   return folder;
 }
 
-const require = createRequire(import.meta.url);
-const isBuiltIn = Number.parseInt(process.versions.node, 10) >= 24;
-/** The driver that the example uses on this Node. */
-export const Driver = isBuiltIn ? require('node:sqlite').DatabaseSync : require('better-sqlite3');
-
 /** Calls `before` ahead of each statement and script, until the test ends. It can call `fail`. */
 export function watchStatements(before) {
-  const { prepare, exec } = Driver.prototype;
+  const { prepare, exec } = DatabaseSync.prototype;
   const watched = (database, text, run) =>
     function (...args) {
       before(text, ({ rollsBack }) => {
         // After an error of the disk, SQLite undoes either the statement or the whole transaction.
-        if (rollsBack && (database.inTransaction ?? database.isTransaction)) exec.call(database, 'ROLLBACK');
-        const fields = isBuiltIn ? { code: 'ERR_SQLITE_ERROR', errcode: 13 } : { code: 'SQLITE_FULL' };
-        throw Object.assign(new Error('the disk is full'), fields);
+        if (rollsBack && database.isTransaction) exec.call(database, 'ROLLBACK');
+        throw Object.assign(new Error('the disk is full'), { code: 'ERR_SQLITE_ERROR', errcode: 13 });
       });
       return run.apply(this, args);
     };
-  Object.assign(Driver.prototype, {
+  Object.assign(DatabaseSync.prototype, {
     prepare(text) {
       const statement = prepare.call(this, text);
       return Object.assign(statement, {
@@ -68,5 +62,5 @@ export function watchStatements(before) {
       return watched(this, text, exec).call(this, text);
     },
   });
-  onTestFinished(() => void Object.assign(Driver.prototype, { prepare, exec }));
+  onTestFinished(() => void Object.assign(DatabaseSync.prototype, { prepare, exec }));
 }

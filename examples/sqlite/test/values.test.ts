@@ -1,4 +1,3 @@
-/** These run with `node:sqlite` from Node 24 on, and with better-sqlite3 before it. Both must give the same. */
 import { CommandRejected } from '@raft/core';
 import { expect, it } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
@@ -7,7 +6,7 @@ import { applicationOf, callOf, openIn } from './machines.ts';
 const open = () => openIn(newFolder(), applicationOf('CREATE TABLE items (value)'));
 const apply = (machine, index, run) => machine.apply({ index, command: callOf(run), wallTime: 0 });
 
-it('stores each kind of value, and has the same digest on every driver and in every release', () => {
+it('stores each kind of value, and has the same digest in every release', () => {
   const cases = [
     [undefined, 'NULL'],
     [Number.NaN, 'NULL'],
