@@ -65,10 +65,8 @@ export class Passwords {
     known?.askers.push(asker);
     if (known !== undefined) return known.key;
     const askers = [asker];
-    let start = (): void => {};
-    const key = new Promise<void>((resolve) => {
-      start = resolve;
-    })
+    const { promise: started, resolve: start } = Promise.withResolvers<void>();
+    const key = started
       .then(() =>
         askers.some((one) => one.isWaiting()) ? derive(password, salt) : Promise.reject(etcdError('timeout')),
       )

@@ -6,40 +6,31 @@ import { withPlainAuthority } from './authority.js';
 const prefaceBytes = 24;
 const headBytes = 9;
 const maxPayloadBytes = 16_384;
-const Type = { headers: 1, reset: 3 } as const;
+const headersType = 1;
 const Flag = { endHeaders: 4, padded: 8, priority: 32 } as const;
 const setting = { bytes: 6, maxStreams: 3 } as const;
 
-/** The resets that Node is shown: half of what it tolerates, which is 1,000 and then 33 a second. */
-const resets = { burst: 500, perMs: 0.016 };
-
 /**
- * Stands between a socket and Node's HTTP/2, which has two rules that etcd's clients break, and no option to lift them in Node 20.
- *
- * - It resets a request whose `:authority` is no host name. Go's client 3.5.0 sends `#initially=[http://host:port]`.
- * - It closes a connection whose client resets many streams, as Go's client does for every finished watch and single renewal. That
- *   rule guards against work that outlives its stream, which here counts against the byte budget until it ends.
+ * Stands between a socket and Node's HTTP/2, which resets a request whose `:authority` is no host name, and has no option
+ * to allow one. Go's client 3.5.0 sends `#initially=[http://host:port]`.
  */
 export class FrameFilter extends Duplex {
   /** What has arrived and cannot be passed on yet. */
   #rest: Buffer | undefined;
   /** The bytes up to the next frame. */
   #passing = prefaceBytes;
-  #resets = { left: resets.burst, at: performance.now() };
   #hasSentSettings = false;
   readonly #socket: Socket;
   readonly #maxStreams: number;
-  readonly #cancel: (streamId: number) => void;
 
   /**
-   * `cancel` takes the place of a reset that Node is not shown. That closes the stream only a little later, while the client may open
-   * another at once. So Node must allow more streams than `maxStreams`, which is what the client is told.
+   * Node counts a stream that its client has reset for a little longer, while the client may open another at once. So Node
+   * must allow more streams than `maxStreams`, which is what the client is told.
    */
-  constructor(socket: Socket, maxStreams: number, cancel: (streamId: number) => void) {
+  constructor(socket: Socket, maxStreams: number) {
     super();
     this.#socket = socket;
     this.#maxStreams = maxStreams;
-    this.#cancel = cancel;
     socket.on('data', (chunk: Buffer) => this.#scan(this.#rest ? Buffer.concat([this.#rest, chunk]) : chunk));
     socket.once('close', () => this.destroy());
   }
@@ -71,18 +62,14 @@ export class FrameFilter extends Duplex {
     let at = this.#passing;
     while (at + headBytes <= bytes.length) {
       const length = bytes.readUIntBE(at, 3);
-      const type = bytes[at + 3];
       const end = at + headBytes + length;
-      const isHeaders = type === Type.headers && length <= maxPayloadBytes;
-      const isReset = type === Type.reset && length === 4;
-      if ((isHeaders || isReset) && end > bytes.length) break;
-      const isHidden = isReset && !this.#mayShowReset();
+      const isHeaders = bytes[at + 3] === headersType && length <= maxPayloadBytes;
+      if (isHeaders && end > bytes.length) break;
       const replacement = isHeaders ? rewritten(bytes.subarray(at, end)) : undefined;
-      if (isHidden || replacement !== undefined) {
+      if (replacement !== undefined) {
         this.#pass(bytes.subarray(from, at));
+        this.#pass(replacement);
         from = end;
-        if (replacement !== undefined) this.#pass(replacement);
-        else this.#cancel(bytes.readUInt32BE(at + 5) & 0x7fff_ffff);
       }
       at = end;
     }
@@ -93,13 +80,6 @@ export class FrameFilter extends Duplex {
 
   #pass(bytes: Buffer): void {
     if (bytes.length > 0 && !this.destroyed && !this.push(bytes)) this.#socket.pause();
-  }
-
-  #mayShowReset(): boolean {
-    const at = performance.now();
-    const left = Math.min(resets.burst, this.#resets.left + (at - this.#resets.at) * resets.perMs);
-    this.#resets = { left: left >= 1 ? left - 1 : left, at };
-    return left >= 1;
   }
 }
 
