@@ -17,6 +17,51 @@ it('a handler can take back a change, append by index, and find a member that is
   expect([seen, machine.state()]).toMatchObject([[1, false, [true, true]], { n: 1, list: ['first'] }]);
 });
 
+it('getOrInsert and getOrInsertComputed work as on a Map, and are undone with their command', () => {
+  const initial = () => ({
+    lists: new Map([
+      ['old', [1]],
+      ['empty', undefined],
+    ]),
+  });
+  const handler = ({ lists }) => {
+    lists.getOrInsert('old', []).push(2);
+    lists.getOrInsert('new', []).push(3);
+    lists.getOrInsertComputed('new', () => expect.unreachable()).push(4);
+    lists.getOrInsertComputed(-0, (key) => [key, lists.set(key, 'replaced').size]);
+    return lists.getOrInsert('empty', 5);
+  };
+  const [machine, plain] = [machineOf(initial()), initial()];
+  expect(() => machine.apply((state) => handler(state).fails)).toThrow();
+  expect(() => machine.apply(({ lists }) => lists.getOrInsertComputed('old', 1))).toThrow('needs a function');
+  machine.query(handler);
+  expect(machine.state()).toEqual(initial());
+  expect([machine.apply(handler), machine.state()]).toEqual([handler(plain), plain]);
+});
+
+it('a drafted collection has its own form of every built-in method', () => {
+  machineOf({ all: [new Map(), new Set()] }).query(({ all }) => {
+    for (const draft of all) {
+      const prototype = Object.getPrototypeOf(draft);
+      const names = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'size');
+      expect(names.filter((name) => draft[name] === prototype[name])).toEqual(['constructor']);
+    }
+  });
+});
+
+it.each([
+  Temporal.Instant.fromEpochMilliseconds(0),
+  new globalThis.Float16Array(1),
+  [].values().drop(0),
+  new DisposableStack(),
+])('a built-in type that cannot be stored is rejected in the state, a result and a payload: %#', (value) => {
+  const machine = machineOf({});
+  expect(() => machine.apply((state) => void Object.assign(state, { value }))).toThrow('state.value');
+  expect(() => machine.apply(() => ({ value }))).toThrow('result.value');
+  const { codec } = defineStateMachine({ initial: {}, commands: { put() {} } }).create();
+  expect(() => codec.encode({ type: 'put', payload: { value } })).toThrow('payload.value');
+});
+
 it('a call may add a million holes and repeated values, whatever earlier calls have added', () => {
   const machine = machineOf({});
   const add = (name, repeats) => {

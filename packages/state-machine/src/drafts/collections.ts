@@ -4,8 +4,6 @@ import { type Draft, draftOf } from './draft.js';
 type Methods = Readonly<Record<PropertyKey, unknown>>;
 type Visitor = (value: unknown, key: unknown, collection: object) => void;
 
-const iteratorPrototype: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
-
 function open(proxy: object): Draft {
   const draft = draftOf(proxy);
   if (draft === undefined) throw new TypeError('a method of a Map or Set in the state was called on something else');
@@ -30,7 +28,7 @@ function iterate<T>(proxy: object, pick: (draft: Draft, key: unknown) => T): Ite
     const step = keys.next();
     return step.done === true ? step : { done: false, value: pick(draft, step.value) };
   };
-  return Object.assign(Object.create(iteratorPrototype), { next });
+  return Object.assign(Object.create(Iterator.prototype), { next });
 }
 
 const valueAt = (draft: Draft, key: unknown): unknown => (draft.kind === 'map' ? draft.get(key) : key);
@@ -71,12 +69,23 @@ export const mapMethods: Methods = {
     open(this).set(key, value);
     return this;
   },
+  getOrInsert(this: object, key: unknown, value: unknown): unknown {
+    return getOrInsertComputed.call(this, key, () => value);
+  },
+  getOrInsertComputed,
 };
 
-/** Node 22 adds these methods, none of which changes the set. */
+function getOrInsertComputed(this: object, key: unknown, compute: (key: unknown) => unknown): unknown {
+  const draft = open(this);
+  if (typeof compute !== 'function') throw new TypeError('getOrInsertComputed needs a function');
+  // A map has -0 as 0.
+  if (!draft.has(key)) draft.set(key, compute(key === 0 ? 0 : key));
+  return draft.get(key);
+}
+
+/** None of these methods changes the set. */
 const setOperations = 'union intersection difference symmetricDifference isSubsetOf isSupersetOf isDisjointFrom'
   .split(' ')
-  .filter((name) => name in Set.prototype)
   .map((name) => [
     name,
     function (this: Set<unknown>, other: unknown): unknown {
