@@ -1,4 +1,4 @@
-import { isBoxedPrimitive, isDate, isMap, isNativeError, isRegExp, isSet } from 'node:util/types';
+import { isBoxedPrimitive, isDate, isMap, isRegExp, isSet } from 'node:util/types';
 
 /** A part of a value that JSON cannot represent. */
 export interface JsonLoss {
@@ -15,7 +15,7 @@ export interface JsonLoss {
 
 /** What `findJsonLoss` looks for. */
 export interface LossSearch {
-  /** Whether a `Date` or `Buffer` counts, which JSON turns into another type. */
+  /** Whether a `Date`, `Buffer` or `Temporal` value counts, which JSON turns into another type. */
   readonly isExact: boolean;
   /** An empty set, unless the value is known to have no cycle. */
   readonly ancestors?: Set<object>;
@@ -50,6 +50,9 @@ export function findJsonLoss(value: unknown, search: LossSearch = exact): JsonLo
 
 function changedType(value: unknown, toJSON: unknown): JsonLoss | null {
   if (toJSON === Buffer.prototype.toJSON) return { path: '', what: 'a Buffer', conversion: "toString('base64')" };
+  const tag = (value as { [Symbol.toStringTag]?: unknown })[Symbol.toStringTag];
+  if (typeof tag === 'string' && tag.startsWith('Temporal.'))
+    return { path: '', what: `a ${tag}`, conversion: 'toString()' };
   // A date of another realm, as under Jest, has another `toJSON`.
   const isPlainDate = toJSON === Date.prototype.toJSON || (isDate(value) && !((value as object) instanceof Date));
   return isPlainDate ? { path: '', what: 'a Date', conversion: 'toISOString() or getTime()' } : null;
@@ -84,7 +87,7 @@ function opaqueType(object: object): string | null {
   const tag = Object.prototype.toString.call(object);
   if (tag === '[object Object]') return null;
   const isKnown =
-    isMap(object) || isSet(object) || isRegExp(object) || isNativeError(object) || ArrayBuffer.isView(object);
+    isMap(object) || isSet(object) || isRegExp(object) || Error.isError(object) || ArrayBuffer.isView(object);
   // Other built-in types, such as ArrayBuffer and Promise, have no own properties, unlike a user's class with a custom
   // tag.
   return isKnown || Object.keys(object).length === 0 ? tag.slice('[object '.length, -1) : null;

@@ -32,6 +32,11 @@ describe('a command', () => {
       { list: [{ at: new Date(42) }] },
       'command.list[0].at is a Date, which JSON cannot represent: convert it with toISOString()',
     ],
+    [
+      { on: Temporal.PlainDate.from('2026-01-01') },
+      'command.on is a Temporal.PlainDate, which JSON cannot represent: convert it with toString()',
+    ],
+    [{ weights: new globalThis.Float16Array(1) }, 'command.weights is a Float16Array'],
     [new Date(Number.NaN), 'command is a Date'],
     [{ at: runInNewContext('new Date(42)') }, 'command.at is a Date'],
   ])('that JSON would change is rejected before the log: %#', async (command, message) => {
