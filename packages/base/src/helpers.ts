@@ -94,4 +94,5 @@ export { setRealTimer } from './time/system-clock.js';
 export { within } from './time/with-deadline.js';
 export { lateLoad } from './versions/late-load.js';
 export { checkLibrary } from './versions/library-version.js';
+export { checkNodeVersion } from './versions/node-version.js';
 export { release14 } from './versions/release-number.js';

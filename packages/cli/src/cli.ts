@@ -21,7 +21,7 @@ const exitEarly = (signal: NodeJS.Signals): void => process.exit(128 + constants
 if (process.pid === 1) for (const signal of stopSignals) process.on(signal, exitEarly);
 // The version needs nothing of the program.
 const isVersion = args.length === 1 && (args[0] === '--version' || args[0] === '-V');
-const run = isVersion ? printVersion : await (await import('./program.js')).prepare(args);
+const run = isVersion ? printVersion : await loadProgram();
 // A signal that arrived while a module was running reaches `hold` only in the event loop's next iteration.
 setImmediate(() =>
   setImmediate(() => {
@@ -60,6 +60,20 @@ process.exitCode = await run({
   },
 });
 sync();
+
+/** The version of Node is checked first, because an older one may fail to load the program. */
+async function loadProgram(): Promise<(io: Io) => number | Promise<number>> {
+  const { checkNodeVersion } = await import('@raft/base/helpers');
+  try {
+    checkNodeVersion();
+  } catch (error) {
+    return (io) => {
+      io.note(`${(error as Error).message}\n`);
+      return 1;
+    };
+  }
+  return (await import('./program.js')).prepare(args);
+}
 
 function printVersion(io: Io): number {
   io.out(`${cliVersion()}\n`);

@@ -1,5 +1,5 @@
 import type { Timer } from '@raft/base';
-import { clientNames, setTimer } from '@raft/base/helpers';
+import { checkNodeVersion, clientNames, setTimer } from '@raft/base/helpers';
 import { dial } from './dial.js';
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';
@@ -20,6 +20,7 @@ const graceMs = 250;
 export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown>(
   options: ConnectOptions<C>,
 ): Promise<RemoteNode<C, R, Q, A>> {
+  checkNodeVersion();
   // biome-ignore lint/complexity/noArguments: rejects surplus arguments without declaring them.
   rules.connect.check(options, arguments[1]);
   const settings = settingsOf(options);

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
-import { clientClock, detached } from '@raft/base/helpers';
+import { checkNodeVersion, clientClock, detached } from '@raft/base/helpers';
 import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
@@ -86,6 +86,7 @@ export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
     ),
 ): Promise<JoinedStateMachine<C, R, Q, A>>;
 export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | JoinedStateMachine> {
+  checkNodeVersion();
   const options = checkJoinOptions(given, arguments[1]);
   if (allOf(options).length > 0) rejectInMemberThread();
   // Leave the caller's async context. Connections and threads outlive this call, and their listeners would otherwise

@@ -17,6 +17,7 @@ import type { Holdings } from '@raft/base/helpers';
 import {
   applyOneByOne,
   type CommandBatch,
+  checkNodeVersion,
   having,
   invalidArgument,
   plainCopy,
@@ -150,6 +151,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /** Only validates the options. Throws `RAFT_INVALID_CONFIG`, listing all problems. */
   constructor(options: RaftNodeOptions<C, R, Q, A>) {
+    checkNodeVersion();
     const parts = makeParts(options);
     // Status reporting does not depend on the types of commands and results.
     super(parts as unknown as NodeParts);
