@@ -9,10 +9,7 @@ import {
 import type { Io } from './io.js';
 import { storageTypeFor } from './launcher/storage-type.js';
 
-/**
- * The sources of a node's configuration. Where the file names no `storage.type` and SQLite has no driver, the node uses
- * LevelDB. It keeps those data when a driver is installed later.
- */
+/** The sources of a node's configuration. Where the file names no `storage.type`, existing LevelDB data stay in use. */
 export async function sourcesOf(
   file: string,
   env: Io['env'] = {},

@@ -34,7 +34,6 @@ async function configure(
     const backup = `run \`raft --dir ${dir} backup FILE --stale\` and copy the backup to another machine`;
     throw invalidArgument(`the member in ${dir} is running: first ${backup}, then stop all its processes`);
   }
-  // Unlike `raft start`, `joinCluster` never falls back to LevelDB.
   const [type = 'sqlite'] = storeTypesIn(dir);
   const source = { node_id: nodeId ?? 'a', cluster_id: clusterId ?? 'default', storage: { type, path: resolve(dir) } };
   const configured = await createStorage(source, { env, existing });

@@ -124,7 +124,7 @@ describe('process 1', { timeout: 120_000 }, () => {
     const args = ['--import', signalWhileLoading(folder, signal), cli, 'start', '-c', file];
     const server = new Program('unshare', ['-pf', '--kill-child', process.execPath, ...args]);
     onTestFinished(() => server.kill());
-    // Newer Nodes may finish loading before they deliver the signal. The server then stops cleanly.
+    // Node may finish loading before it delivers the signal. The server then stops cleanly.
     expect(await server.exited).toEqual({ code: expect.toBeOneOf([code, 0]), signal: null });
   });
 });

@@ -10,7 +10,7 @@ import { loadOpenTelemetry } from './load-opentelemetry.cjs';
  */
 const registry = Symbol.for('opentelemetry.js.api.1');
 
-const loadApi = lateLoad('require', loadOpenTelemetry);
+const loadApi = lateLoad(loadOpenTelemetry);
 
 /** A process without an OpenTelemetry SDK loads nothing for tracing. While the API cannot be loaded yet, nothing is traced. */
 export function hasTracing(): boolean {

@@ -111,7 +111,7 @@ export class Resolver {
       const hasResponse = failure instanceof ResponseError;
       if (hasResponse && avoided.includes(server)) break;
       const limitMs = server === servers.at(-1) && !hasResponse ? Math.max(lastMs, longestAttemptMs) : this.#attemptMs;
-      // Not `AbortSignal.timeout`: inside `AbortSignal.any`, Node 20 may collect it before it fires.
+      // Not `AbortSignal.timeout`: its error would not name the server.
       const late = new AbortController();
       const silence = `the DNS server ${server.address}:${server.port} did not respond within ${limitMs} ms`;
       const timer = setTimeout(() => late.abort(new Error(silence)), limitMs);

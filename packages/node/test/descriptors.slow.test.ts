@@ -7,8 +7,8 @@ import { newFolder } from '../../../tooling/vitest/folders.ts';
 
 const program = fileURLToPath(new URL('support/few-descriptors.mjs', import.meta.url));
 
-async function outputOf(feature: string, spare: number, node = process.execPath): Promise<string> {
-  const args = ['--nofile=256', node, program, feature, newFolder(), ...(await freePorts(2)), spare];
+async function outputOf(feature: string, spare: number): Promise<string> {
+  const args = ['--nofile=256', process.execPath, program, feature, newFolder(), ...(await freePorts(2)), spare];
   return (await promisify(execFile)('prlimit', args.map(String), { timeout: 100_000 })).stdout.trim();
 }
 
@@ -18,15 +18,7 @@ describe.runIf(process.platform === 'linux')('a first use', { timeout: 120_000 }
     async (feature) => expect(await outputOf(feature, 0)).toBe('works'),
   );
 
-  it('of the metrics works with 12 free file descriptors', async () => {
-    expect(await outputOf('the metrics', 12)).toBe('works');
+  it('of the metrics works with 3 free file descriptors', async () => {
+    expect(await outputOf('the metrics', 3)).toBe('works');
   });
-
-  const newerNode = process.env.RAFT_NEWER_NODE;
-  it.runIf(newerNode)(
-    'of the metrics works with 3 free file descriptors on the Node that RAFT_NEWER_NODE names',
-    async () => {
-      expect(await outputOf('the metrics', 3, newerNode)).toBe('works');
-    },
-  );
 });

@@ -1,4 +1,3 @@
-import { isNativeError } from 'node:util/types';
 import type { Trouble } from '@raft/core/storage';
 
 /** LevelDB and RocksDB give the cause only in the message; their error codes are generic. */
@@ -11,7 +10,7 @@ const signs: readonly (readonly [RegExp, Trouble])[] = [
 
 /** Classifies an error by its own message or its cause's. */
 export function diagnose(error: unknown): Trouble | undefined {
-  if (!isNativeError(error)) return undefined;
+  if (!Error.isError(error)) return undefined;
   const code = 'code' in error ? String(error.code) : '';
   const found = signs.find(([sign]) => sign.test(`${code} ${error.message}`));
   return found === undefined ? diagnose(error.cause) : found[1];

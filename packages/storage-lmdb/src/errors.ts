@@ -1,4 +1,3 @@
-import { isNativeError } from 'node:util/types';
 import type { Trouble } from '@raft/core/storage';
 
 /** `ENOSPC`. */
@@ -16,5 +15,5 @@ const troubles: Readonly<Record<number, Trouble>> = {
 };
 
 export function diagnose(error: unknown): Trouble | undefined {
-  return isNativeError(error) && 'code' in error ? troubles[Number(error.code)] : undefined;
+  return Error.isError(error) && 'code' in error ? troubles[Number(error.code)] : undefined;
 }

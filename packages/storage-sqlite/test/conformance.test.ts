@@ -1,5 +1,4 @@
-import { usualDriver } from '../../../tooling/vitest/sqlite.ts';
 import { storeKit } from '../../../tooling/vitest/store-kit.ts';
 import { sqliteSubject } from './support/subject.js';
 
-storeKit(sqliteSubject(usualDriver), 'quick');
+storeKit(sqliteSubject('node:sqlite'), 'quick');

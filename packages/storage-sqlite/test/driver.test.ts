@@ -1,27 +1,28 @@
 import { sqliteStorage } from '@raft/storage-sqlite';
-import { describe, expect, it } from 'vitest';
-import { usualDriver } from '../../../tooling/vitest/sqlite.ts';
+import { describe, expect, it, vi } from 'vitest';
 import { driverCases } from './support/driver-cases.js';
 import { newPath, openStore, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
-const hasNodeSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
-
-driverCases(usualDriver);
+driverCases('node:sqlite');
 
 describe('the driver', () => {
   it('is picked when none is named', async () => {
     const store = sqliteStorage({ path: newPath() });
     await store.open();
-    expect(store.driver).toBe(hasNodeSqlite ? 'node:sqlite' : 'better-sqlite3');
+    expect(store.driver).toBe('node:sqlite');
     await store.close();
   });
 
-  it.skipIf(hasNodeSqlite)('that cannot be loaded is an error that says what to do', async () => {
+  it('that cannot be loaded is an error that says what to do', async () => {
+    const original = process.getBuiltinModule;
+    using _ = vi
+      .spyOn(process, 'getBuiltinModule')
+      .mockImplementation((id) => (id === 'node:sqlite' ? undefined : original(id)));
     const store = sqliteStorage({ path: newPath(), driver: 'node:sqlite' });
     await expect(store.open()).rejects.toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
-      message: expect.stringContaining('run Node 22.13 or newer'),
+      message: expect.stringContaining('without --no-experimental-sqlite'),
     });
   });
 

@@ -1,7 +1,6 @@
 import { fdatasyncSync } from 'node:fs';
 import { type Logger, silentLogger } from '@raft/core';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { usualDriver } from '../../../tooling/vitest/sqlite.ts';
 import { openStore, text } from './support/place.js';
 import { setQuick, syncCases } from './support/sync-cases.js';
 import { watchedDriver } from './support/watched-driver.js';
@@ -18,8 +17,8 @@ beforeEach(() => {
 
 const value = text('1');
 
-syncCases(usualDriver, 'fast');
-syncCases(usualDriver, 'slow');
+syncCases('node:sqlite', 'fast');
+syncCases('node:sqlite', 'slow');
 
 describe('sync', () => {
   it('comes after the commit', async () => {

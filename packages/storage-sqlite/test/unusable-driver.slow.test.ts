@@ -9,7 +9,7 @@ import { newPath } from './support/place.js';
 vi.mock('../src/drivers/import-native.js');
 vi.mock('../src/drivers/node-sqlite.js', () => ({
   loadNodeSqlite() {
-    throw new Error('this Node has no SQLite');
+    throw new Error('node:sqlite is disabled');
   },
 }));
 
@@ -21,8 +21,8 @@ function install(binary?: string): void {
   for (const name of ['package.json', 'lib']) cpSync(join(original, name), join(copy, name), { recursive: true });
   symlinkSync(dirname(original), join(copy, 'node_modules'));
   if (binary !== undefined) {
-    mkdirSync(join(copy, 'build'));
-    writeFileSync(join(copy, 'build', 'better_sqlite3.node'), binary);
+    mkdirSync(join(copy, 'build', 'Release'), { recursive: true });
+    writeFileSync(join(copy, 'build', 'Release', 'better_sqlite3.node'), binary);
   }
   vi.mocked(importNative).mockImplementation(async (name) => ({
     default: require(name === 'better-sqlite3' ? copy : join(copy, 'missing')),

@@ -111,7 +111,7 @@ export class GrpcCarrier implements Carrier {
       for (const socket of this.sockets.values()) socket.destroy();
     }, graceMs);
     const closed = [...this.sockets.values()].map((socket) => new Promise((resolve) => socket.once('close', resolve)));
-    // Sends GOAWAY. On Node 24 its callback does not wait for the streams to end, so wait for the sockets.
+    // Sends GOAWAY. Its callback does not wait for the streams to end, so wait for the sockets.
     this.server.tryShutdown(() => {});
     await Promise.all([this.entrance?.close(Promise.all(closed)), ...this.dialled]);
     clearTimeout(force);

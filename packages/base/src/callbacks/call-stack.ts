@@ -1,6 +1,7 @@
 /**
  * Finds out which callback of the application is making a call, from V8's stack trace, which includes the async functions that await
- * the current one. `AsyncLocalStorage` could tell too, but before Node 24 it slows down every promise of the process.
+ * the current one. `AsyncLocalStorage` would also count the timers and listeners that a callback has started, and
+ * does not await.
  */
 
 import { shared } from '../versions/shared.js';

@@ -1,10 +1,10 @@
 import { AsyncResource } from 'node:async_hooks';
 
 /**
- * The properties in which an `AsyncResource` keeps the `AsyncLocalStorage` stores that it has inherited: one property
- * per store up to Node 22, and one for all later.
+ * The property in which an `AsyncResource` keeps the `AsyncLocalStorage` stores that it has inherited. The second name
+ * is that under `--no-async-context-frame`.
  */
-const inherited: readonly unknown[] = ['kResourceStore', 'context_frame'];
+const inherited: readonly unknown[] = ['context_frame', 'kAsyncLocalStorageContext'];
 
 /**
  * Runs background work outside of every `AsyncLocalStorage`, and so outside of the trace of the request that happened

@@ -1,5 +1,4 @@
 import { inspect } from 'node:util';
-import { isNativeError } from 'node:util/types';
 import { shared } from '../versions/shared.js';
 import { guardCallback } from './guard-callback.js';
 import { plainCopy } from './plain-copy.js';
@@ -120,7 +119,7 @@ function forWinston(...[fields, message]: Parameters<LogMethod>): unknown[] {
   const { err } = fields;
   return [
     message,
-    err instanceof Error || isNativeError(err)
+    err instanceof Error || Error.isError(err)
       ? { ...fields, err: { ...err, message: err.message, stack: err.stack } }
       : fields,
   ];

@@ -47,10 +47,8 @@ function defaultSemiSpaceBytes(memory: number): number {
   const heap = flagBytes('max-heap-size');
   const { maxYoungGenerationSizeMb } = resourceLimits;
   if (heap === undefined && maxYoungGenerationSizeMb !== undefined) return (maxYoungGenerationSizeMb * MiB) / 3;
-  // V8 derives the semi-space size from the heap, which by default is half the memory. After Node 22 the semi-space
-  // became four times as large.
-  const factor = Number.parseInt(process.versions.node, 10) > 22 ? 4 : 1;
-  return factor * Math.min(16 * MiB, (heap ?? memory / 2) / 128);
+  // V8 derives the semi-space size from the heap, which by default is half the memory.
+  return Math.min(64 * MiB, (heap ?? memory / 2) / 32);
 }
 
 /**

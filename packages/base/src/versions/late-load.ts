@@ -2,36 +2,27 @@ import { closeSync, openSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { RaftError } from '../contracts/errors.js';
 
-/** For a loader that reads one file at a time, as `require` does. */
+/** `require` and `import()` both read one file at a time. */
 const leastDescriptors = 2;
-/** The `import()` of older versions of Node opens all files that it knows of: up to ten for metrics and traces. */
-const importDescriptors = 11;
-
-/** Whether `import()` reads one file at a time. These are the oldest versions in which that was measured. */
-function importsInTurn(): boolean {
-  const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number);
-  return major >= 26 || (major === 24 && minor >= 16) || (major === 22 && minor * 100 + patch >= 2_203);
-}
 
 /**
  * Wraps the loading of a module that is first needed after the start. Node remembers a failed `import()`, and a
  * `package.json` that it could not open, until the process ends. So while file descriptors are short, the returned
- * function throws `RAFT_OVERLOADED` without calling `load`. Give `descriptors` for a package that opens more files.
+ * function throws `RAFT_OVERLOADED` without calling `load`.
  */
-export function lateLoad<T>(how: 'require' | 'import', load: () => T, descriptors = importDescriptors): () => T {
-  const needed = how === 'require' || importsInTurn() ? leastDescriptors : descriptors;
+export function lateLoad<T>(load: () => T): () => T {
   let loaded: T | undefined;
   return () => {
-    if (loaded === undefined) checkDescriptors(needed);
+    if (loaded === undefined) checkDescriptors();
     loaded ??= load();
     return loaded;
   };
 }
 
-function checkDescriptors(count: number): void {
+function checkDescriptors(): void {
   const opened: number[] = [];
   try {
-    while (opened.length < count) opened.push(openSync(devNull, 'r'));
+    while (opened.length < leastDescriptors) opened.push(openSync(devNull, 'r'));
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code !== 'EMFILE' && code !== 'ENFILE') return;

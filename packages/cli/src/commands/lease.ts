@@ -55,8 +55,7 @@ async function ttl(use: MapUse, id: string): Promise<undefined> {
 }
 
 async function list({ kv, call, invocation }: MapUse): Promise<undefined> {
-  const leases: Omit<KvLeaseStatus, 'remainingMs'>[] = [];
-  for await (const lease of kv.leases(call)) leases.push(lease);
+  const leases = await Array.fromAsync(kv.leases(call));
   invocation.print.rows('leases', leases, {
     columns: { id: ({ id }) => id, ttl: ({ ttlMs }) => seconds(ttlMs), keys: (lease) => lease.keys },
   });

@@ -6,6 +6,7 @@ import type { ClusterKind, Running } from '../launcher/launch.js';
 import type { MemberProcess } from '../launcher/member-process.js';
 import { isObject, loopbackLayout } from '../launcher/members.js';
 import { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from '../launcher/process-cluster.js';
+import { storageTypeFor } from '../launcher/storage-type.js';
 
 export const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
 export const etcdUrlOf = ({ member }: MemberProcess, port: number): string => `http://${member.host}:${port}`;
@@ -30,8 +31,7 @@ class DevCluster extends ProcessCluster {
       consensus: {
         ...baseConfigOf(member, this.#options),
         transport: { type: 'tcp' },
-        // LevelDB comes prebuilt for every Node version; SQLite on Node 20 needs a driver that may have to be compiled.
-        storage: { type: 'level', path: files.folder },
+        storage: { type: storageTypeFor(files.folder), path: files.folder },
         ...(this.#etcdBase !== undefined && {
           etcd_api: { enabled: true, bind_port: this.#etcdBase + this.#options.members.indexOf(member) },
           // Room for etcd's largest request, even if it consists of keys that JSON has to escape.

@@ -132,10 +132,8 @@ async function serve<Cluster extends ProcessCluster>(
   { out, note, signal }: Required<Terminal>,
 ): Promise<void> {
   signal.throwIfAborted();
-  let wake = (): void => {};
-  const ending = new Promise<void>((resolve) => {
-    wake = resolve;
-  });
+  const { promise: ending, resolve } = Promise.withResolvers<void>();
+  const wake = (): void => resolve();
   signal.addEventListener('abort', wake);
   let reporting = Promise.resolve();
   const cluster = kind.create({

@@ -73,7 +73,7 @@ const postgres = group('Only for `type: postgres`.', {
 export const storage = group('Where the log, the votes and the snapshots of this node are kept.', {
   type: key(
     'The store. `memory` loses all data when the process exits. `badger`, `boltdb` and `pebble` are aliases of ' +
-      '`level`, `lmdb` and `rocksdb`. Without this key, `raft start` takes LevelDB if no SQLite driver is installed.',
+      '`level`, `lmdb` and `rocksdb`. Without this key, `raft start` takes LevelDB if its data are in `path`.',
     choice([...storageTypes, ...aliases], {
       leveldb: 'level',
       postgresql: 'postgres',

@@ -1,4 +1,3 @@
-import { isNativeError } from 'node:util/types';
 import type { Logger, LogMethod } from '@raft/core';
 
 /**
@@ -47,7 +46,7 @@ export function deferredLogger(
 
 function plainLine(head: object, fields: object, message: string | undefined): string {
   const readable = (_: string, value: unknown): unknown =>
-    value instanceof Error || isNativeError(value) ? { message: value.message, stack: value.stack } : value;
+    value instanceof Error || Error.isError(value) ? { message: value.message, stack: value.stack } : value;
   try {
     return JSON.stringify({ ...head, ...fields, message }, readable);
   } catch {

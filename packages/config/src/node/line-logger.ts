@@ -66,7 +66,7 @@ export function lineLogger(
     write(pretty === undefined ? reworded(line) : pretty(printable(reworded(line))));
   };
   const root = once((): Logger => {
-    const pino = lateLoad('require', loadPino)();
+    const pino = lateLoad(loadPino)();
     const options: LoggerOptions = {
       level: 'trace',
       base: null,

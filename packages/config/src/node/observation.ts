@@ -20,7 +20,7 @@ async function tools() {
 /** The metrics and traces of a node, as currently configured. */
 export class Observation implements Companion {
   #tools: Tools | undefined;
-  readonly #loadLate = lateLoad('import', tools);
+  readonly #loadLate = lateLoad(tools);
   #node: AnyConfiguredNode | undefined;
   #wanted: Partial<Observability> = {};
   #instrumentation: Instrumentation | undefined;

@@ -1,4 +1,3 @@
-import { isNativeError } from 'node:util/types';
 import { RaftError } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Part } from './part.js';
@@ -156,7 +155,7 @@ function notInstalled(missing: readonly PackageName[]): RaftError {
 /** A missing dependency of the package is a different error. */
 function isMissing(name: PackageName, error: unknown): boolean {
   // An error from the thread of a module hook is not native.
-  if (!(isNativeError(error) || error instanceof Error)) return false;
+  if (!(Error.isError(error) || error instanceof Error)) return false;
   // The error of Yarn's Plug'n'Play has no code.
   if (error.message.includes(`/config tried to access ${name} (a peer dependency)`)) return true;
   return 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND' && error.message.includes(`'${name}'`);

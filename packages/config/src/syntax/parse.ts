@@ -41,7 +41,7 @@ export function parseDocuments(source: string): ParsedDocument[] {
   return documents.map((document) => builder.build(document));
 }
 
-const yamlLibrary = lateLoad('require', loadYaml);
+const yamlLibrary = lateLoad(loadYaml);
 
 function compose(text: string) {
   const { Composer, LineCounter } = yamlLibrary();

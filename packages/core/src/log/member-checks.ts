@@ -14,10 +14,8 @@ const maxValueLength = 4_096;
 /** Room that a configuration must leave in a message for snapshot data. */
 const minChunkBytes = 32 * 1024;
 
-const loneSurrogate = /\p{Surrogate}/u;
-
 function isText(value: unknown, maxLength: number): value is string {
-  return typeof value === 'string' && value.length <= maxLength && !loneSurrogate.test(value);
+  return typeof value === 'string' && value.length <= maxLength && value.isWellFormed();
 }
 
 export function isNodeId(id: unknown): id is string {

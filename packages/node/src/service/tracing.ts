@@ -18,9 +18,7 @@ export interface MemberSpans {
 
 // The tracing modules, loaded on first use. `@opentelemetry/api` ignores an SDK that was registered through an older
 // minor version of itself, so package.json asks for its oldest version.
-const loadModules = lateLoad('import', () =>
-  Promise.all([import('@raft/observability/internal'), import('@opentelemetry/api')]),
-);
+const loadModules = lateLoad(() => Promise.all([import('@raft/observability/internal'), import('@opentelemetry/api')]));
 
 async function load(name: string) {
   const [tools, api] = await loadModules();

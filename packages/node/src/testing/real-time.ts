@@ -31,16 +31,11 @@ export class Turns {
   }
 }
 
-/** Declares `Atomics.waitAsync`, which Node 20 has but the ES2023 types lack. */
-interface AsyncAtomics {
-  waitAsync(cell: Int32Array, index: number, value: number, timeoutMs: number): { value: string | Promise<string> };
-}
-
 /** Calls back after a delay in real time, and returns the function that cancels this. It keeps no process alive. */
 export function afterRealDelay(delayMs: number, callback: () => void): () => void {
   const cell = new Int32Array(new SharedArrayBuffer(4));
   let isCancelled = false;
-  const { value } = (Atomics as unknown as AsyncAtomics).waitAsync(cell, 0, 0, delayMs);
+  const { value } = Atomics.waitAsync(cell, 0, 0, delayMs);
   void Promise.resolve(value).then(() => isCancelled || callback());
   return () => {
     isCancelled = true;

@@ -9,10 +9,8 @@ import type { FramedSocket } from '../local/socket.js';
 /** The admin API records events and samples, so it is closed when nobody has used it for this long. */
 const lingerMs = 60_000;
 
-/** On Node 20, loading the admin API opens about 18 files at once. The number varies with the order of the reads. */
-const adminDescriptors = 24;
 const importAdmin = () => import('@raft/admin-http');
-const loadAdmin = lateLoad('import', importAdmin, adminDescriptors);
+const loadAdmin = lateLoad(importAdmin);
 
 /** The admin API for `raft --dir`. It needs no token: only the owner of the data can reach the directory's socket. */
 export class LocalAdmin {

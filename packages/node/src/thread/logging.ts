@@ -1,5 +1,4 @@
 import { writeSync } from 'node:fs';
-import { isNativeError } from 'node:util/types';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { LoggerLike, LogMethod } from '@raft/core';
 import type { LogLevel, Telemetry, ThreadData, ToHost } from './protocol.js';
@@ -42,7 +41,7 @@ function textOf(fields: Readonly<Record<string, unknown>>): string {
     return JSON.stringify(fields, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
       // Read the original property: `value` has already been through `toJSON`, which drops an error's stack.
       const given = this[key];
-      if (given instanceof Error || isNativeError(given)) {
+      if (given instanceof Error || Error.isError(given)) {
         return { ...given, type: given.name, message: given.message, stack: given.stack };
       }
       return typeof value === 'bigint' ? String(value) : value;

@@ -1,6 +1,5 @@
 /** The entry point of the worker thread that `joinCluster` starts to renew leases and run the member. */
 import { createRequire } from 'node:module';
-import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import { allOf, type LoadedMachine, loadAt, type Machines, mapMachines } from '../machines/source.js';
 import { sendable, type ThreadData, type ToHost } from './protocol.js';
@@ -15,9 +14,7 @@ async function loadMachines(): Promise<Machines<LoadedMachine>> {
     // tsx registers itself only in the main thread.
     const require = createRequire(tsx);
     require('tsx/cjs/api').register();
-    // The CommonJS build of tsx does not find the hooks for ES modules on Node 20, so import its ESM build.
-    const esm = await import(pathToFileURL(require.resolve('tsx/esm/api').replace(/\.cjs$/, '.mjs')).href);
-    esm.register();
+    require('tsx/esm/api').register();
   }
   return mapMachines(locations, loadAt);
 }

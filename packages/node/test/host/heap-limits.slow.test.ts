@@ -5,8 +5,6 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { outputOf } from '../../../../tooling/processes/command.mjs';
 
 const MiB = 1024 * 1024;
-/** CI names Node 24, whose young generation is four times that of Node 20. */
-const nodes = [process.execPath, process.env.RAFT_NEWER_NODE ?? []].flat();
 
 /** Prints the default quota of a map in the main thread, and that of the member in its own. */
 const program = `
@@ -17,7 +15,7 @@ const program = `
   await stop();
 `;
 
-describe.each(nodes)('with %s, the quota is a quarter of the old space', (node) => {
+describe('the quota is a quarter of the old space', () => {
   it.each([
     { flags: ['--max-old-space-size=256'], NODE_OPTIONS: '' },
     { flags: ['--max-semi-space-size=128'], NODE_OPTIONS: '--max_old_space_size=256' },
@@ -27,7 +25,7 @@ describe.each(nodes)('with %s, the quota is a quarter of the old space', (node) 
     const dir = mkdtempSync(join(tmpdir(), 'raft-heap-'));
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const args = [...flags, '--no-warnings', '--input-type=module', '-e', program, dir];
-    const output = await outputOf(node, args, { cwd: import.meta.dirname, env: { NODE_OPTIONS } });
+    const output = await outputOf(process.execPath, args, { cwd: import.meta.dirname, env: { NODE_OPTIONS } });
     expect(JSON.parse(output)).toEqual({ main: 64 * MiB, member: 64 * MiB });
   });
 });

@@ -9,10 +9,8 @@ import { adminSocket } from '../../src/local/operator.ts';
 const probe = new URL('../support/thread-probe.mjs', import.meta.url);
 
 it("the member's thread has the flags of the process, also those that it knows nothing about", async () => {
-  const restricted = ['permission', 'experimental-permission', 'allow-worker', 'allow-addons', 'allow-net']
-    .map((name) => `--${name}`)
-    .filter((flag) => process.allowedNodeEnvironmentFlags.has(flag))
-    .concat('--allow-fs-read=*', '--allow-fs-write=*');
+  const allowed = ['worker', 'addons', 'net', 'fs-read=*', 'fs-write=*'].map((name) => `--allow-${name}`);
+  const restricted = ['--permission', ...allowed];
   const ofProcess = ['--title', 'shop', '--max-old-space-size=512', '--expose_gc', '--inspect-port=0', ...restricted];
   await using app = program(
     { dir: newFolder(), config: quiet },

@@ -2,7 +2,6 @@ import { createRequire } from 'node:module';
 import type Database from 'better-sqlite3';
 import type { LoadedDriver, SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
 import { importNative } from './import-native.js';
-import { UnusableDriver } from './unusable.js';
 
 function prepare(database: Database.Database, sql: string): SqliteStatement {
   const statement = database.prepare<unknown[], SqliteRow>(sql);
@@ -26,17 +25,6 @@ function connect(database: Database.Database): SqliteConnection {
   };
 }
 
-/** Version 13 needs Node 22. An older Node dies of a segmentation fault at its first connection, which cannot be caught. */
-function crashesThisNode(): boolean {
-  if (Number.parseInt(process.versions.node, 10) >= 22) return false;
-  try {
-    const { version } = createRequire(import.meta.url)('better-sqlite3/package.json') as { readonly version: string };
-    return Number.parseInt(version, 10) >= 13;
-  } catch {
-    return false;
-  }
-}
-
 /** The file from which Node loaded the library. Resolving its name again would fail in some bundles. */
 function fileOf(library: typeof Database): string | undefined {
   return Object.values(createRequire(process.execPath).cache).find((module) => module?.exports === library)?.filename;
@@ -54,11 +42,6 @@ export function betterSqlite3Driver(BetterSqlite3: Library): SqliteDriver {
 
 /** The synchronous driver over the npm package `better-sqlite3`. Rejects when it is not installed or not built. */
 export async function loadBetterSqlite3(): Promise<LoadedDriver> {
-  if (crashesThisNode()) {
-    throw new UnusableDriver(
-      `the SQLite driver better-sqlite3 is installed in version 13 or newer, which does not run on Node ${process.version}. Run npm install better-sqlite3@12.9, or pnpm add --allow-build=better-sqlite3 better-sqlite3@12.9`,
-    );
-  }
   const { default: BetterSqlite3 } = await importNative<{ default: typeof Database }>('better-sqlite3');
   // The package loads its native part with the first connection: find out now, while another driver can be picked.
   new BetterSqlite3(':memory:').close();

@@ -1,19 +1,6 @@
+import type { DatabaseSync } from 'node:sqlite';
 import type { SqlValue } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
-
-/** The part of `node:sqlite` that is used, described here because the types of Node 20 do not know the module. */
-interface NodeStatement {
-  run(...params: readonly SqlValue[]): unknown;
-  all(...params: readonly SqlValue[]): readonly SqliteRow[];
-}
-interface NodeDatabase {
-  exec(sql: string): void;
-  prepare(sql: string): NodeStatement;
-  close(): void;
-}
-interface NodeSqlite {
-  readonly DatabaseSync: new (path: string) => NodeDatabase;
-}
 
 /** An empty array with backing memory. */
 const emptyBlob = new Uint8Array(new ArrayBuffer(1), 0, 0);
@@ -21,17 +8,17 @@ const emptyBlob = new Uint8Array(new ArrayBuffer(1), 0, 0);
 /** `node:sqlite` passes SQLite the array's address. An empty array may have none, and would be bound as NULL. */
 const bindable = (value: SqlValue): SqlValue => (typeof value !== 'number' && value.length === 0 ? emptyBlob : value);
 
-function prepare(database: NodeDatabase, sql: string): SqliteStatement {
+function prepare(database: DatabaseSync, sql: string): SqliteStatement {
   const statement = database.prepare(sql);
   return {
     run: (params) => {
       statement.run(...params.map(bindable));
     },
-    all: (params) => statement.all(...params.map(bindable)),
+    all: (params) => statement.all(...params.map(bindable)) as SqliteRow[],
   };
 }
 
-function connect(database: NodeDatabase): SqliteConnection {
+function connect(database: DatabaseSync): SqliteConnection {
   return {
     exec: (sql) => database.exec(sql),
     prepare: (sql) => prepare(database, sql),
@@ -39,11 +26,11 @@ function connect(database: NodeDatabase): SqliteConnection {
   };
 }
 
-/** The synchronous driver over Node's own `node:sqlite`. Throws on a Node that has none. */
+/** The synchronous driver over Node's own `node:sqlite`. Throws under `--no-experimental-sqlite`. */
 export function loadNodeSqlite(): SqliteDriver {
-  // Not an import: bundlers and older Nodes fail on a built-in module that they do not know.
-  const sqlite = process.getBuiltinModule('node:sqlite') as NodeSqlite | undefined;
-  if (sqlite === undefined) throw new Error(`Node ${process.version} has no node:sqlite`);
+  // Not an import, which would fail before another driver can be picked, or the version of Node is checked.
+  const sqlite = process.getBuiltinModule('node:sqlite');
+  if (sqlite === undefined) throw new Error('node:sqlite is disabled');
   return {
     name: 'node:sqlite',
     open: (path) => connect(new sqlite.DatabaseSync(path)),

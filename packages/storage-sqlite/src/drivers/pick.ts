@@ -1,4 +1,4 @@
-import { checkLibrary } from '@raft/base/helpers';
+import { checkLibrary, checkNodeVersion } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import type { MaybePromise } from '@raft/core/storage';
 import type { LoadedDriver, SqliteDriver } from '../driver.js';
@@ -30,12 +30,11 @@ async function checked<T>(
 const candidates = {
   'node:sqlite': {
     load: () => ({ driver: loadNodeSqlite(), module: 'node:sqlite' }),
-    remedy: 'run Node 22.13 or newer',
+    remedy: 'run Node without --no-experimental-sqlite',
   },
   'better-sqlite3': {
     load: () => checked('better-sqlite3', { from: 12, to: 13, refusedBelow: 8 }, loadBetterSqlite3),
-    // 12.9 is the last version with binaries for Node 20, and has none for Node 26.
-    remedy: `npm install better-sqlite3@${process.version.startsWith('v20.') ? '12.9' : '12'}`,
+    remedy: 'npm install better-sqlite3@13',
   },
   sqlite3: {
     load: async () => ({ driver: await checked('sqlite3', { from: 6, to: 6, refusedBelow: 5 }, loadSqlite3) }),
@@ -85,6 +84,7 @@ async function loadFirst(): Promise<LoadedDriver> {
 
 /** The user-supplied or named driver, or else the first that can be loaded. */
 export async function pickDriver(choice: SqliteDriverName | SqliteDriver | undefined): Promise<LoadedDriver> {
+  checkNodeVersion();
   if (choice === undefined) return await loadFirst();
   return typeof choice === 'string' ? await loadNamed(choice) : { driver: choice };
 }

@@ -15,7 +15,7 @@ const commandsPerField = 40;
 const firstListItem = 3;
 
 const separatorAdvice =
-  'restore() breaks at the character U+2028, which JSON.stringify does not escape. readline splits lines there on Node 24 and later: split at "\\n" yourself';
+  'restore() breaks at the character U+2028, which JSON.stringify does not escape. readline splits lines there: split at "\\n" yourself';
 
 type Change = (text: string, field: string) => string;
 

@@ -57,7 +57,7 @@ const eitherCase = (letter: string): string => `[${letter.toLowerCase()}${letter
 /** A rule under which the certificate is valid for `id`, preferably for no other; undefined if it has no usable name. */
 export function suggestedRule(certificate: X509Certificate, id: string): string | undefined {
   const { dns, uris } = namesIn(certificate);
-  const word = new RegExp(`(?<![a-z0-9])${id.replace(/\W/g, '\\$&')}(?![a-z0-9])`);
+  const word = new RegExp(`(?<![a-z0-9])${RegExp.escape(id)}(?![a-z0-9])`);
   const rules = [...dns, ...uris].map((name) => name.replace(word, '{id}')).filter(isPeerName);
   return rules.find((rule) => rule.includes('{id}')) ?? rules[0];
 }

@@ -120,9 +120,7 @@ export class QueueEditor {
 
   setMeta(id: string, changes: Meta): void {
     const meta = this.queue.jobs.get(id)?.meta ?? noMeta;
-    const update = { event: undefined, ...changes };
-    // Every push comes here, and adding fields after a leading spread is very slow on Node 20.
-    const text = JSON.stringify(meta === noMeta ? update : { ...meta, ...update });
+    const text = JSON.stringify({ ...meta, event: undefined, ...changes });
     if (text !== '{}') this.put(`meta/${id}`, text);
   }
 
