@@ -25,7 +25,7 @@ import { loadLibrary } from '../lib/libraries.mjs';
  * @property {(name: string, options: object, handler: (jobs: { data: Payload }[]) => Promise<void>) => Promise<string>} work
  * @property {(id: string) => void} notifyWorker
  * @property {(name: string) => Promise<void>} offWork
- * @property {(name: string, options: object) => Promise<number>} getQueueSize
+ * @property {() => { executeSql(text: string, values: string[]): Promise<{ rows: [{ size: number }] }> }} getDb
  */
 
 const name = 'bench';
@@ -84,7 +84,11 @@ export const adapters = {
         await id;
         return () => boss.offWork(name);
       },
-      size: () => boss.getQueueSize(name, { before: 'completed' }),
+      // Its own counts are cached.
+      async size() {
+        const count = "SELECT count(*)::int AS size FROM pgboss.job WHERE name = $1 AND state < 'completed'";
+        return (await boss.getDb().executeSql(count, [name])).rows[0].size;
+      },
     };
   },
 };
