@@ -14,7 +14,7 @@ const day = 86_400_000;
 const librariesOf = ({ root }) => createRequire(join(root, 'packages/adapters/package.json'));
 
 /** @param {Plan} plan */
-const redisAt = ({ url }) => loadLibrary('redis').createClient({ url }).connect();
+const redisAt = async ({ url }) => (await loadLibrary('redis')).createClient({ url }).connect();
 
 /**
  * @param {Plan} plan
@@ -96,14 +96,14 @@ export const stores = {
     const { KeyvRaft } = await loaderOf(plan.root)('adapters/keyv');
     return cacheOn(plan, new KeyvRaft((await loneMember(plan)).kv));
   },
-  redisKeyv: (plan) => cacheOn(plan, new (loadLibrary('@keyv/redis').default)(plan.url)),
+  redisKeyv: async (plan) => cacheOn(plan, new (await loadLibrary('@keyv/redis')).default(plan.url)),
 
   async sessions(plan) {
     const { RaftSessionStore } = await loaderOf(plan.root)('adapters/express-session');
     await sessionsOn(plan, new RaftSessionStore((await loneMember(plan)).kv));
   },
   async redisSessions(plan) {
-    const { RedisStore } = loadLibrary('connect-redis');
+    const { RedisStore } = await loadLibrary('connect-redis');
     await sessionsOn(plan, new RedisStore({ client: await redisAt(plan) }));
   },
 
@@ -112,7 +112,7 @@ export const stores = {
     await limitOn(plan, new RaftRateLimitStore((await loneMember(plan)).kv));
   },
   async redisLimit(plan) {
-    const [{ RedisStore }, redis] = [loadLibrary('rate-limit-redis'), await redisAt(plan)];
+    const [{ RedisStore }, redis] = [await loadLibrary('rate-limit-redis'), await redisAt(plan)];
     await limitOn(
       plan,
       new RedisStore({ sendCommand: (/** @type {string[]} */ ...words) => redis.sendCommand(words) }),

@@ -53,7 +53,7 @@ export const adapters = {
   },
 
   async bullmq([url = '']) {
-    const { Queue, Worker } = /** @type {BullMq} */ (loadLibrary('bullmq'));
+    const { Queue, Worker } = /** @type {BullMq} */ (await loadLibrary('bullmq'));
     const connection = { host: '127.0.0.1', port: Number(new URL(url).port) };
     const jobs = new Queue(name, { connection });
     return {
@@ -69,7 +69,7 @@ export const adapters = {
 
   /** Its worker polls. It gets the shortest interval, and fetches again at once after a full batch, which is faster than its default. */
   async pgBoss([url = '']) {
-    const { PgBoss } = /** @type {{ PgBoss: new (url: string) => Boss }} */ (loadLibrary('pg-boss'));
+    const { PgBoss } = /** @type {{ PgBoss: new (url: string) => Boss }} */ (await loadLibrary('pg-boss'));
     const boss = new PgBoss(url);
     await boss.start();
     await boss.createQueue(name);

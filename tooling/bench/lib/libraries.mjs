@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { outputOf } from '../../processes/command.mjs';
 import { withLock } from '../../scripts/lib/lock.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
@@ -28,9 +28,11 @@ export async function installLibraries() {
     mkdirSync(draft, { recursive: true });
     const flags = ['--prefix', draft, '--ignore-scripts', '--no-audit', '--no-fund', '--save-exact'];
     await outputOf('npm', ['install', ...flags, ...packages], { cwd: draft });
+    // Some libraries can only be imported, and `import` resolves from the file that calls it.
+    writeFileSync(join(draft, 'load.mjs'), 'export default (name) => import(name);\n');
     renameSync(draft, folder);
   });
 }
 
 /** Without types, because they are not installed when those are checked. @param {keyof typeof versions} name */
-export const loadLibrary = (name) => createRequire(join(folder, 'package.json'))(name);
+export const loadLibrary = async (name) => (await import(pathToFileURL(join(folder, 'load.mjs')).href)).default(name);
