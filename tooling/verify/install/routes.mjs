@@ -197,7 +197,7 @@ export async function oldNode(route) {
   await project.run(tarballLine('map', route.manager) + tarballLine('cli', route.manager));
   project.writeProgram('count.mjs', printedProgram('count.mjs'));
   for (const args of ['count.mjs', 'node_modules/.bin/raft dev --check']) {
-    match(await project.run(`! "${node}" ${args}`), /upgrade.*Node\.js 26|Node\.js 26.*upgrade/i);
+    match(await project.run(`! "${node}" ${args}`), /needs Node\.js 26 or newer.*Upgrade Node\.js/);
   }
 }
 
