@@ -137,8 +137,8 @@ importers:
         specifier: ^5.1.2
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
       zod:
-        specifier: ^4.7.4
-        version: 4.7.4
+        specifier: ^4.7.3
+        version: 4.7.3
 
   apps/cluster:
     dependencies:
@@ -429,8 +429,8 @@ importers:
         specifier: ^5.3.0
         version: 5.3.0(supports-color@7.2.0)
       zod:
-        specifier: ^4.7.4
-        version: 4.7.4
+        specifier: ^4.7.3
+        version: 4.7.3
     devDependencies:
       '@raft/testing':
         specifier: workspace:*
@@ -522,8 +522,8 @@ importers:
         specifier: ^5.0.9
         version: 5.0.9
       zod:
-        specifier: ^4.7.4
-        version: 4.7.4
+        specifier: ^4.7.3
+        version: 4.7.3
 
   packages/base:
     devDependencies:
@@ -766,8 +766,8 @@ importers:
         specifier: ^13.2.0
         version: 13.2.0
       zod:
-        specifier: ^4.7.4
-        version: 4.7.4
+        specifier: ^4.7.3
+        version: 4.7.3
 
   packages/coordination:
     dependencies:
@@ -1264,8 +1264,8 @@ importers:
         specifier: ^1.6.0
         version: 1.6.0(typescript@6.0.3)
       zod:
-        specifier: ^4.7.4
-        version: 4.7.4
+        specifier: ^4.7.3
+        version: 4.7.3
 
   packages/storage-level:
     dependencies:
@@ -6554,9 +6554,6 @@ packages:
 
   zod@4.7.3:
     resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
-
-  zod@4.7.4:
-    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
 snapshots:
 
@@ -11891,4 +11888,3 @@ snapshots:
 
   zod@4.7.3: {}
 
-  zod@4.7.4: {}

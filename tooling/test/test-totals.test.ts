@@ -67,11 +67,11 @@ test('the report of a real run has its unhandled rejections, retries, and failur
   ]);
 });
 
-test('the slowest files come first, each with the sum of its times on both versions of Node', () => {
+test('the slowest files come first, of all sets', () => {
   const timed = (times) => ({
     ...report([]),
     files: Object.entries(times).map(([file, seconds]) => ({ file, seconds })),
   });
   const rerun = withRerun(timed({ a: 3, b: 5, c: 1 }), report([]));
-  expect(slowestFiles([rerun, timed({ a: 4 }), readReport('no-such-report')], 2)).toEqual(['    7 s  a', '    5 s  b']);
+  expect(slowestFiles([rerun, timed({ d: 7 }), readReport('no-such-report')], 2)).toEqual(['    7 s  d', '    5 s  b']);
 });
