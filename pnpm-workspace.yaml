@@ -30,6 +30,3 @@ verifyDepsBeforeRun: false
 
 # The pinned version is fetched and enforced by tooling/scripts/run.mjs; pnpm itself does not switch versions.
 pmOnFail: ignore
-
-minimumReleaseAgeExclude:
-  - zod@4.7.4
