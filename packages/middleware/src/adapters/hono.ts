@@ -44,10 +44,12 @@ function addressOf({ env, req }: HonoContext): string | undefined {
 function keepCookies(context: HonoContext, ofLeader: readonly string[]): void {
   const header = context.header?.bind(context);
   if (header === undefined || ofLeader.length === 0) return;
-  context.header = (name, value, options) => {
+  const keeping: typeof header = (name, value, options) => {
     if (name.toLowerCase() !== 'set-cookie') header(name, value, options);
     else if (value !== undefined && !isOverruled(value, ofLeader)) header(name, value, { append: true });
   };
+  // In Hono 5 it is a getter, which rejects an assignment.
+  Object.defineProperty(context, 'header', { value: keeping, configurable: true });
 }
 
 /**
