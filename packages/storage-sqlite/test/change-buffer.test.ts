@@ -1,14 +1,14 @@
 import { copyFileSync, statSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
 import type { BatchOp } from '@raft/core';
 import { describe, expect, it } from 'vitest';
-import { Database } from '../../../tooling/vitest/sqlite.ts';
 import { crashImage, newPath, openStore, text } from './support/place.js';
 import { sqliteError, watchedDriver } from './support/watched-driver.js';
 
 const set = (key: string, value: string): BatchOp => ({ type: 'set', key: text(key), value: text(value) });
 
 function withFile<T>(path: string, use: (file: Database.Database) => T): T {
-  const file = new Database(path);
+  const file = new DatabaseSync(path);
   try {
     return use(file);
   } finally {

@@ -1,7 +1,7 @@
+import { DatabaseSync } from 'node:sqlite';
 import { MemoryNetwork, memoryTransport, type PeerAddress, RaftNode } from '@raft/core';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { expect, it, onTestFinished } from 'vitest';
-import { Database } from '../../../tooling/vitest/sqlite.ts';
 import { newPath } from './support/place.js';
 
 const machine = { apply: () => 0, query: () => 0, async *snapshot() {}, restore: async () => {} };
@@ -26,7 +26,7 @@ function clusterOf(...ids: readonly string[]): { path(id: string): string; make(
 
 /** Changes the value of every record whose key begins with `prefix`, below the storage. */
 function damage(path: string, prefix: string): void {
-  const file = new Database(path);
+  const file = new DatabaseSync(path);
   const { changes } = file
     .prepare('UPDATE kv SET value = zeroblob(9) WHERE substr(key, 1, 1) = ?')
     .run(Buffer.from(prefix));

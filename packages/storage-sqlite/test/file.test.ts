@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { describe, expect, it } from 'vitest';
 import { expectMode, needs } from '../../../tooling/vitest/platform.ts';
-import { Database } from '../../../tooling/vitest/sqlite.ts';
 import { newPath, openStore, temporaryDirectory, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
@@ -39,7 +39,7 @@ describe('the file', () => {
 
   it('of another application is rejected and left unchanged', async () => {
     const path = newPath();
-    const foreign = new Database(path);
+    const foreign = new DatabaseSync(path);
     foreign.exec('CREATE TABLE accounts (id INTEGER); PRAGMA application_id = 7');
     foreign.close();
     const before = readFileSync(path);
@@ -54,7 +54,7 @@ describe('the file', () => {
   it('of a newer version is rejected and left unchanged', async () => {
     const store = await openStore();
     await store.close();
-    const database = new Database(store.path);
+    const database = new DatabaseSync(store.path);
     database.exec('PRAGMA user_version = 3');
     database.close();
     await expect(store.open()).rejects.toMatchObject({

@@ -1,6 +1,6 @@
+import { DatabaseSync } from 'node:sqlite';
 import type { StorageConfig } from '@raft/config';
 import { expect, vi } from 'vitest';
-import { Database } from '../../../../tooling/vitest/sqlite.ts';
 import { Cluster } from '../support/cluster.js';
 import { filesOf } from '../support/storage-files.js';
 import { WatchedStorage } from '../support/watched-storage.js';
