@@ -7,7 +7,7 @@ import { sqliteError, watchedDriver } from './support/watched-driver.js';
 
 const set = (key: string, value: string): BatchOp => ({ type: 'set', key: text(key), value: text(value) });
 
-function withFile<T>(path: string, use: (file: Database.Database) => T): T {
+function withFile<T>(path: string, use: (file: DatabaseSync) => T): T {
   const file = new DatabaseSync(path);
   try {
     return use(file);

@@ -12,7 +12,7 @@ const MiB = 1_024 * 1_024;
 const pragma = (sqlite: StorageConfig['sqlite'], statement: string): Observation => [
   `SQLite is told "${statement}"`,
   async () => {
-    const exec = vi.spyOn(Database.prototype, 'exec');
+    const exec = vi.spyOn(DatabaseSync.prototype, 'exec');
     await filesOf({ sqlite: { worker_thread: 'never', ...sqlite } });
     expect(exec.mock.calls.join()).toContain(statement);
   },
