@@ -13,6 +13,7 @@ afterAll(() => {
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
+  vi.unstubAllGlobals();
   removeFolders();
   // OpenTelemetry's `disable()` leaves this registration, and with it the queues of later files would trace their jobs.
   Reflect.deleteProperty(globalThis, Symbol.for('opentelemetry.js.api.1'));

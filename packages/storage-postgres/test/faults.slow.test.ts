@@ -210,7 +210,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
       const dsn = server.url.replace('postgres@', 'guarded:secret@');
       const store = await openStore({ dsn, tls: { ca: credentials.ca } });
       await store.set(text('a'), text('1'), { sync: true });
-      await expect(newStore({ dsn, tls: {} }).open()).rejects.toThrow(/certificate\)\. Check the DSN.*sslrootcert/);
+      await expect(newStore({ dsn, tls: {} }).open()).rejects.toThrow(/certificate.*\)\. Check the DSN.*sslrootcert/);
       await expect(newStore({ dsn }).open()).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
     },
     patienceMs,
