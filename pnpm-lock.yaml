@@ -217,9 +217,6 @@ importers:
       '@raft/transport-tcp':
         specifier: workspace:*
         version: link:../../packages/transport-tcp
-      better-sqlite3:
-        specifier: ^13.3.0
-        version: 13.3.0
       express:
         specifier: ^5.3.0
         version: 5.3.0(supports-color@7.2.0)
@@ -617,6 +614,9 @@ importers:
       '@raft/transport-tcp':
         specifier: workspace:~
         version: link:../transport-tcp
+      better-sqlite3:
+        specifier: '*'
+        version: 13.3.0
       commander:
         specifier: ^15.1.0
         version: 15.1.0
@@ -629,10 +629,6 @@ importers:
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
-    devDependencies:
-      better-sqlite3:
-        specifier: ^13.3.0
-        version: 13.3.0
 
   packages/client:
     dependencies:
@@ -747,15 +743,9 @@ importers:
       '@raft/transport-tcp':
         specifier: workspace:*
         version: link:../transport-tcp
-      '@types/better-sqlite3':
-        specifier: ^9.6.0
-        version: 9.6.0
       ajv:
         specifier: ^8.21.0
         version: 8.21.0
-      better-sqlite3:
-        specifier: ^13.3.0
-        version: 13.3.0
       etcd3:
         specifier: ^1.1.2
         version: 1.1.2
@@ -1141,6 +1131,9 @@ importers:
       '@raft/wire':
         specifier: workspace:~
         version: link:../wire
+      better-sqlite3:
+        specifier: '*'
+        version: 13.3.0
       sqlite3:
         specifier: '*'
         version: 6.0.1
@@ -1151,9 +1144,6 @@ importers:
       '@raft/state-machine':
         specifier: workspace:*
         version: link:../state-machine
-      better-sqlite3:
-        specifier: ^13.3.0
-        version: 13.3.0
       winston:
         specifier: ^3.19.0
         version: 3.19.0
@@ -11887,4 +11877,3 @@ snapshots:
   zod@3.25.76: {}
 
   zod@4.7.3: {}
-

@@ -15,9 +15,9 @@ cd "$(dirname "$0")/.."
 npm run --silent build
 npm run --silent pnpm -- --filter @raft/cluster deploy --legacy --prod "$target"
 
-# Not needed at run time. The native SQLite driver is for Node 20, and was not compiled.
+# Not needed at run time.
 cd "$target"
-rm -rf src test node_modules/better-sqlite3 node_modules/.pnpm/better-sqlite3@*
+rm -rf src test
 find . -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' -o -name '*.tsbuildinfo' \) -delete
 find . -xtype l -delete
 chmod +x node_modules/@raft/cli/dist/cli.js

@@ -44,13 +44,6 @@ async function install(project) {
   });
   if (code !== 0)
     throw new Error('The tarballs are written, but not installed. Fix the cause, and run that line in the project.');
-  const usesSqlite = sources.some(({ folder }) => folder === 'node' || folder === 'storage-sqlite');
-  if (usesSqlite && process.getBuiltinModule('node:sqlite') === undefined) {
-    const add = manager === 'pnpm' ? 'add --allow-build=better-sqlite3' : args[0];
-    process.stdout.write(
-      `This Node.js has no SQLite. In the project, also run: ${manager} ${add} better-sqlite3@12.9\n`,
-    );
-  }
 }
 
 /** @param {string} destination */

@@ -32,8 +32,7 @@ test('a member without a configuration file, a log line or an admin API loads on
   expect(namesIn(loaded.member, ownPackageOf)).toEqual(own);
   expect(loaded.member.filter(ownPackageOf).length).toBeLessThan(25);
   const ofTransport = /^(@grpc\/grpc-js|@js-sdsl\/ordered-map|protobufjs|long)$/;
-  const ofStore =
-    /^(better-sqlite3|bindings|file-uri-to-path|fs-native-extensions|which-runtime|require-addon|bare-.*)$/;
+  const ofStore = /^(fs-native-extensions|which-runtime|require-addon|bare-.*)$/;
   const others = namesIn(loaded.member, libraryOf).filter((name) => !ofTransport.test(name) && !ofStore.test(name));
   expect(others).toEqual([]);
 });
