@@ -1,5 +1,5 @@
 export interface Run extends Disposable {
-  /** Whether a stop has told the holder of a lease to finish, which this run may have taken. */
+  /** Whether a stop has told the holder of a lease to finish, which this run may have taken, and the holder can have noticed. */
   wasInterrupted(): boolean;
 }
 
@@ -10,8 +10,8 @@ export interface Run extends Disposable {
 export class Runs {
   #started = 0;
   #inProgress = 0;
-  /** The runs with lower numbers began before a lease that has been interrupted. */
-  #interrupted = 0;
+  /** The leases that have been interrupted. The runs with numbers below `earlier` began before such a lease. */
+  readonly #interrupted: { readonly earlier: number; isObserved(): boolean }[] = [];
   #waits = true;
   readonly #waiting: (() => void)[] = [];
 
@@ -23,7 +23,7 @@ export class Runs {
     const number = this.#started++;
     this.#inProgress++;
     return {
-      wasInterrupted: () => number < this.#interrupted,
+      wasInterrupted: () => this.#interrupted.some(({ earlier, isObserved }) => number < earlier && isObserved()),
       [Symbol.dispose]: () => {
         this.#inProgress--;
         this.#interruptLeases();
@@ -31,12 +31,15 @@ export class Runs {
     };
   }
 
-  /** Call at the grant of a lease. Returns its holding's `interrupt`. `tell` returns false if the lease has already ended. */
-  deferred<Reason>(tell: (reason: Reason) => boolean): (reason: Reason) => void {
+  /**
+   * Call at the grant of a lease. Returns its holding's `interrupt`. `tell` returns false if the lease has already ended.
+   * `isObserved` is called when a run ends, because a holder may first check its lease after the interruption.
+   */
+  deferred<Reason>(tell: (reason: Reason) => boolean, isObserved: () => boolean): (reason: Reason) => void {
     const earlier = this.#started;
     return (reason) => {
       this.#waiting.push(() => {
-        if (tell(reason)) this.#interrupted = Math.max(this.#interrupted, earlier);
+        if (tell(reason)) this.#interrupted.push({ earlier, isObserved });
       });
       this.#interruptLeases();
     };

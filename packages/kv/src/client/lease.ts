@@ -40,6 +40,8 @@ export interface OwnLease extends KvRenewedLease {
   onEnd(listener: () => void): void;
   /** Whether it may have expired before it was revoked. Unlike with `isHeld`, the start of a stop does not count. */
   mayBeLost(): boolean;
+  /** Says whether the holder can have noticed a stop, and so may have given up. It is true unless a recipe knows better. */
+  setObserved(isObserved: boolean): void;
 }
 
 export interface LeaseClient {
@@ -102,6 +104,7 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
   let isRevoking = false;
   let isLost = false;
   let ignoresStop = false;
+  let isObserved = true;
 
   const tell = (why: string, cause?: unknown): void => {
     if (ending !== undefined) return;
@@ -143,12 +146,14 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
     }
   };
 
+  const tellOfStop = (reason: RaftError): boolean => {
+    if (ignoresStop || ending !== undefined) return false;
+    tell('ends because its process is stopping. Finish the work that it protects, and release it', reason);
+    return true;
+  };
+
   const holding: Holding = {
-    interrupt: holdings.runs.deferred((reason: RaftError) => {
-      if (ignoresStop || ending !== undefined) return false;
-      tell('ends because its process is stopping. Finish the work that it protects, and release it', reason);
-      return true;
-    }),
+    interrupt: holdings.runs.deferred(tellOfStop, () => isObserved),
     isUnused: () => isRevoking,
     release: (timeoutMs) => revoke({ timeoutMs }),
     abandon: (reason) => lost(`cannot be renewed (${reason.code}). Stop the work that it protects`, reason),
@@ -168,6 +173,9 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
     },
     onEnd(listener) {
       onEnd = listener;
+    },
+    setObserved(value) {
+      isObserved = value;
     },
     ignoreStop() {
       ignoresStop = true;

@@ -169,9 +169,14 @@ describe('withLock', () => {
     await steps(kv, count, held.signal);
   }
 
+  const checking = (kv, check) => withLock(kv, 'x', (held) => wait(kv, 4_000).then(() => check(held)));
+
   it.each([
     ['gives up at its signal', 'waiting', (kv) => underLock(kv, 100)],
     ['gives up at the signal of a semaphore', 'waiting', (kv) => underPermit(kv, 100)],
+    ['first reads its signal after the abort', 'waiting', (kv) => checking(kv, (held) => held.signal.aborted)],
+    ['calls isHeld after the abort', 'waiting', (kv) => checking(kv, (held) => held.isHeld())],
+    ['uses neither its signal nor isHeld', 'completed', (kv) => checking(kv, (held) => held.token)],
     ['ends within the first half of the stop', 'completed', (kv) => underLock(kv, 2)],
     ['has ended before the abort', 'completed', (kv) => underLock(kv, 2).then(() => wait(kv, 2_500))],
   ])('in a job, with a function that %s, leaves the job %s at a stop', async (_, state, handler) => {
@@ -183,6 +188,19 @@ describe('withLock', () => {
     await cluster.advance(100);
     await old.stop();
     expect(await jobs.status()).toMatchObject({ [state]: 1, failures: 0 });
+  });
+
+  it('that ignores its signal does not make a job beside it run again at a stop', async () => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const jobs = queue(cluster.kv, 'q');
+    queue(old.kv, 'q').work(() => wait(old.kv, 4_000));
+    await jobs.push(1);
+    await cluster.advance(100);
+    const beside = withLock(old.kv, 'x', () => wait(old.kv, 4_000));
+    await cluster.advance(100);
+    await Promise.all([old.stop(), beside]);
+    expect(await jobs.status()).toMatchObject({ completed: 1, waiting: 0 });
   });
 
   it('in a job may finish in the first half of a stop with releaseAfterMs', async () => {
