@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect, constants } from 'node:http2';
+import { createConnection } from 'node:net';
 import { Client, credentials, status } from '@grpc/grpc-js';
 import type { LocalIdentity } from '@raft/core';
 import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/internal';
@@ -135,6 +136,20 @@ describe('a client generated from raft.proto', () => {
     const [reply] = await once(stream, 'data');
     expect(reply).toMatchObject({ handshake_reply: { refusal: { reason: 'REFUSAL_REASON_CLUSTER' } } });
   });
+});
+
+it.each([
+  ['an HTTP/1.1 request', 'GET / HTTP/1.1\r\nhost: raft\r\n\r\n'],
+  ['the start of a TLS handshake, and garbage', `\x16\x03\x01${'x'.repeat(100)}`],
+])('a node with a secret closes a connection that sends %s, and throws nothing', async (_, text) => {
+  const { node } = await start({ clusterSecret: 'sixteen characters or more' });
+  const thrown = vi.fn();
+  process.on('uncaughtExceptionMonitor', thrown);
+  const socket = createConnection(node.transport.address().port, '127.0.0.1').on('error', () => {});
+  socket.resume().write(text);
+  await new Promise((resolve) => socket.once('close', resolve));
+  process.off('uncaughtExceptionMonitor', thrown);
+  expect(thrown).not.toHaveBeenCalled();
 });
 
 it('a node that is stopping refuses new connections', async () => {

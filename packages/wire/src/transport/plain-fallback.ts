@@ -75,7 +75,8 @@ const beginsTls = ([type, major, minor = 0]: Buffer): boolean => type === 22 && 
 /** Waits for the first bytes of an accepted socket, and leaves them unread. */
 export function detectTls(socket: Socket, onDetected: (isTls: boolean) => void): void {
   const onReadable = (): void => {
-    const prefix: Buffer | null = socket.read(tlsPrefixBytes);
+    // All that has arrived stays one chunk. Node's HTTP/2 throws an uncaught error if an earlier chunk ends its session.
+    const prefix: Buffer | null = socket.read(Math.max(tlsPrefixBytes, socket.readableLength));
     if (prefix === null || prefix.length < tlsPrefixBytes) return;
     socket.off('readable', onReadable).unshift(prefix);
     onDetected(beginsTls(prefix));
