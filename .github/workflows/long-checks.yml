@@ -38,7 +38,8 @@ jobs:
         include: ${{ fromJSON(needs.plan.outputs.jobs) }}
     # The container of ci.yml. The check `power` keeps its disks in /dev/shm, which has only 64 MB by default.
     container:
-      image: node:26-bookworm
+      # Debian 12's Wine is too old for Node 26.
+      image: node:26-${{ matrix.name == 'windows' && 'trixie' || 'bookworm' }}
       options: --privileged --init --shm-size=4g
     env:
       CHECK: ${{ matrix.name }}

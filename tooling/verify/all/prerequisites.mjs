@@ -42,5 +42,10 @@ export const prerequisites = {
   curl: program('curl', 'curl'),
   qemu: program('qemu-system-x86_64', 'qemu-system-x86'),
   debugfs: program('debugfs', 'e2fsprogs'),
-  wine: program('wine', 'wine', 'wine64'),
+  // Node 26 cannot reserve its heap under Wine 8, which Debian 12 has.
+  wine: {
+    what: 'Wine 10 or newer (on Debian 13, apt-get install wine wine64)',
+    isMet: () => /^wine-[1-9]\d/.test(spawnSync('wine', ['--version'], { encoding: 'utf8' }).stdout ?? ''),
+    packages: ['wine', 'wine64'],
+  },
 };

@@ -1,5 +1,5 @@
 /**
- * Runs installed packages on Node's Windows build under Wine. It needs `wine` and `micromamba`.
+ * Runs installed packages on Node's Windows build under Wine. It needs Wine 10 or newer, and `micromamba`.
  *
  *   npm run verify -- windows           every check
  *   npm run verify -- windows NAME…     some of them
@@ -44,7 +44,7 @@ async function install(project) {
   const libraries = Object.entries(example.dependencies).filter(([name]) => !name.startsWith('@raft/'));
   writeFileSync(join(project, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
   writeFileSync(join(project, '.npmrc'), 'os=win32\ncpu=x64\nignore-scripts=true\naudit=false\nfund=false\n');
-  const names = ['node', 'coordination', 'cli', 'adapters', 'state-machine'];
+  const names = ['node', 'coordination', 'cli', 'adapters', 'middleware', 'state-machine'];
   await outputOf(process.execPath, ['tooling/scripts/pack.mjs', project, ...names]);
   for (const path of ['tooling/processes', 'tooling/examples', 'tooling/verify/windows', 'examples/service']) {
     cpSync(join(root, path), join(project, path), {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Program } from '../../processes/program.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { createEnvironment } from '../../services/conda.mjs';
+import { prerequisites } from '../all/prerequisites.mjs';
 
 const timeoutMs = 600_000;
 
@@ -12,8 +13,7 @@ const timeoutMs = 600_000;
  * @param {string} prefix
  */
 export async function openWine(prefix) {
-  if (spawnSync('wine', ['--version']).status !== 0)
-    throw new Error('Wine is missing. On Debian, run: apt-get install --no-install-recommends wine wine64');
+  if (!prerequisites.wine.isMet()) throw new Error(`This check needs ${prerequisites.wine.what}.`);
   const home = join(root, '.cache', 'node-26-windows');
   if (!existsSync(join(home, 'node.exe')))
     await createEnvironment(['--platform=win-64', '--no-deps', 'nodejs=26'], home);
