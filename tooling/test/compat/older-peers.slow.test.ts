@@ -80,7 +80,9 @@ test.each([
     restarted.push(memberOf(ids, id, network, { storage, logger: recordingLogger(lines) }).node);
   }
   await Promise.all(restarted.map((node) => node.start()));
-  const { index } = await restarted[0].apply({ type: 'set', key: 'k', value: 1 });
+  // The old member may have been the leader, and a command that is forwarded to it has an unknown outcome.
+  await expect.poll(() => restarted.some((node) => node.isLeader)).toBe(true);
+  const { index } = await restarted.find((node) => node.isLeader).apply({ type: 'set', key: 'k', value: 1 });
   expect(lines).toContainEqual(
     expect.objectContaining({ level: 'error', fields: expect.objectContaining({ peer: 'c' }), message: steps }),
   );
