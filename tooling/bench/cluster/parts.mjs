@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { secret } from '../lib/secret.mjs';
 
 /**
  * Each part comes from the build of one checkout, so that two checkouts can be measured side by side.
@@ -12,10 +13,12 @@ import { join } from 'node:path';
  * @typedef {(load: Loader, place: Place) => Promise<import('@raft/core').Storage>} MakeStorage
  */
 
+const common = { host: '127.0.0.1', clusterSecret: secret };
+
 /** @type {Record<string, (load: Loader, port: number) => Promise<import('@raft/core').Transport>>} */
 export const transports = {
-  tcp: async (load, port) => (await load('transport-tcp/index')).tcpTransport({ host: '127.0.0.1', port }),
-  grpc: async (load, port) => (await load('transport-grpc/index')).grpcTransport({ host: '127.0.0.1', port }),
+  tcp: async (load, port) => (await load('transport-tcp/index')).tcpTransport({ ...common, port }),
+  grpc: async (load, port) => (await load('transport-grpc/index')).grpcTransport({ ...common, port }),
 };
 
 /** @type {(options?: Partial<import('@raft/storage-sqlite').SqliteStorageOptions>) => MakeStorage} */

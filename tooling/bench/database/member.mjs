@@ -8,6 +8,7 @@ import { restore, startMember } from '../../../examples/sqlite/dist/member.js';
 import { shop } from '../../../examples/sqlite/dist/shop.js';
 import { serve } from '../../processes/serve.mjs';
 import { runLoad } from '../lib/load.mjs';
+import { secret } from '../lib/secret.mjs';
 
 /**
  * @typedef {import('../../../examples/sqlite/dist/member.js').Settings} Settings
@@ -63,7 +64,7 @@ const methods = {
   /** @param {Settings} settings */
   async start(settings, isInMemory = false) {
     const options = { logger, ...(isInMemory && { stateMachine: inMemory() }) };
-    ({ node, stop } = await startMember(shop, { ...settings, options }));
+    ({ node, stop } = await startMember(shop, { ...settings, secret, options }));
   },
   stop: () => stop(),
   write,

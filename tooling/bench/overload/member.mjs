@@ -1,6 +1,7 @@
 /** One process of the suite `overload`: a member of `joinCluster`, and its callers. */
 import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
+import { secret } from '../lib/secret.mjs';
 import { runSpike } from './open-loop.mjs';
 
 /** @typedef {'map' | 'slow' | 'etcd port'} Target */
@@ -16,7 +17,7 @@ const methods = {
     const { joinCluster } = await loaderOf(root)('node/index');
     const etcd_api = target === 'etcd port' ? { enabled: true, bind_port: etcdPort } : {};
     const config = { etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } };
-    const options = { id, peers, dir: folder, config };
+    const options = { id, peers, dir: folder, secret, config };
     if (target === 'slow') {
       const cluster = await joinCluster({
         ...options,

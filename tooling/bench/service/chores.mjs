@@ -4,6 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
+import { secret } from '../lib/secret.mjs';
 import { until } from '../../processes/until.mjs';
 
 const long = { timeoutMs: 300_000 };
@@ -36,6 +37,7 @@ const methods = {
       id,
       peers: peers.map((peer) => `${peer.id}=${peer.address}:${peer.port}`),
       dir: folder,
+      secret,
       config: { observability: { logging: { level: 'error' } } },
     });
     jobs = (await load('coordination/index')).queue(cluster.kv, 'jobs');

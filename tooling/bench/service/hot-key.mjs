@@ -3,6 +3,7 @@ import { withLock } from '@raft/coordination';
 import { joinCluster } from '@raft/node';
 import { Etcd3 } from 'etcd3';
 import { serve } from '../../processes/serve.mjs';
+import { secret } from '../lib/secret.mjs';
 
 /** @type {import('@raft/node').JoinedCluster<number>} */
 let cluster;
@@ -26,7 +27,7 @@ const ways = {
 const methods = {
   /** @param {{ id: string, peers: import('@raft/core').PeerAddress[], folder: string }} plan */
   async start({ id, peers, folder }) {
-    cluster = await joinCluster({ id, peers, dir: folder });
+    cluster = await joinCluster({ id, peers, dir: folder, secret });
   },
   isLeader: () => cluster.isLeader,
   revision: () => cluster.kv.revision(),

@@ -6,6 +6,7 @@ import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { root as checkout } from '../../scripts/lib/workspace.mjs';
 import { instruments } from '../lib/instruments.mjs';
+import { secret } from '../lib/secret.mjs';
 import { runOnMap } from './operations.mjs';
 
 /** @typedef {{ root?: string, start?: import('../subjects/service.mjs').Start, servesEtcd?: boolean, etcdApi?: object }} Settings */
@@ -27,6 +28,7 @@ const methods = {
       id,
       peers: peers.map((peer) => `${peer.id}=${peer.address}:${peer.port}`),
       dir: folder,
+      secret,
       adminPort,
       config: { etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } },
     };
