@@ -439,7 +439,7 @@ importers:
   packages/adapters:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@keyv/test-suite':
@@ -485,13 +485,13 @@ importers:
   packages/admin-http:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/client-server':
-        specifier: workspace:^
+        specifier: workspace:>=0.14.0
         version: link:../client-server
       '@raft/middleware':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../middleware
       ws:
         specifier: ^8.23.4
@@ -549,7 +549,7 @@ importers:
         specifier: workspace:~
         version: link:../admin-http
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/client':
         specifier: workspace:~
@@ -564,16 +564,16 @@ importers:
         specifier: workspace:~
         version: link:../core
       '@raft/discovery-consul':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../discovery-consul
       '@raft/discovery-dns':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../discovery-dns
       '@raft/discovery-etcd':
         specifier: workspace:~
         version: link:../discovery-etcd
       '@raft/discovery-k8s':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../discovery-k8s
       '@raft/etcd-api':
         specifier: workspace:~
@@ -591,7 +591,7 @@ importers:
         specifier: workspace:~
         version: link:../observability
       '@raft/resilience':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../resilience
       '@raft/security':
         specifier: workspace:~
@@ -600,10 +600,10 @@ importers:
         specifier: workspace:~
         version: link:../storage-level
       '@raft/storage-lmdb':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-lmdb
       '@raft/storage-postgres':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
@@ -633,7 +633,7 @@ importers:
   packages/client:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       ws:
         specifier: ^8.23.4
@@ -658,7 +658,7 @@ importers:
   packages/client-server:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -674,7 +674,7 @@ importers:
         specifier: ^1.16.0
         version: 1.16.0
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/core':
         specifier: workspace:~
@@ -765,7 +765,7 @@ importers:
         specifier: ~1.9.0
         version: 1.9.1
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/kv':
         specifier: workspace:~
@@ -787,7 +787,7 @@ importers:
   packages/core:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       fast-check:
@@ -797,7 +797,7 @@ importers:
   packages/discovery-consul:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       consul:
         specifier: ^2.0.1
@@ -819,7 +819,7 @@ importers:
   packages/discovery-dns:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       dns-packet:
         specifier: ^5.6.1
@@ -841,7 +841,7 @@ importers:
   packages/discovery-etcd:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       etcd3:
         specifier: ^1.1.2
@@ -866,7 +866,7 @@ importers:
         specifier: ^2.0.3
         version: 2.0.3(bare-buffer@3.7.5)(supports-color@8.1.1)
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -885,13 +885,13 @@ importers:
   packages/etcd-api:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/security':
-        specifier: workspace:^
+        specifier: workspace:>=0.7.0
         version: link:../security
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.10.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -919,7 +919,7 @@ importers:
   packages/kv:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -932,7 +932,7 @@ importers:
   packages/middleware:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@fastify/compress':
@@ -1017,7 +1017,7 @@ importers:
   packages/nestjs:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@nestjs/common':
@@ -1066,7 +1066,7 @@ importers:
         specifier: workspace:~
         version: link:../admin-http
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/client':
         specifier: workspace:~
@@ -1081,19 +1081,19 @@ importers:
         specifier: workspace:~
         version: link:../core
       '@raft/discovery-consul':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../discovery-consul
       '@raft/discovery-dns':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../discovery-dns
       '@raft/discovery-etcd':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../discovery-etcd
       '@raft/discovery-k8s':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../discovery-k8s
       '@raft/etcd-api':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:~
@@ -1111,13 +1111,13 @@ importers:
         specifier: workspace:~
         version: link:../security
       '@raft/storage-level':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../storage-level
       '@raft/storage-lmdb':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-lmdb
       '@raft/storage-postgres':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
@@ -1126,7 +1126,7 @@ importers:
         specifier: workspace:~
         version: link:../transport-grpc
       '@raft/transport-tcp':
-        specifier: workspace:^
+        specifier: workspace:>=0.6.0
         version: link:../transport-tcp
       '@raft/wire':
         specifier: workspace:~
@@ -1182,7 +1182,7 @@ importers:
   packages/resilience:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -1201,7 +1201,7 @@ importers:
         specifier: ^1.16.0
         version: 1.16.0
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       node-forge:
         specifier: ^2.0.0
@@ -1232,7 +1232,7 @@ importers:
   packages/state-machine:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@standard-schema/spec':
         specifier: ^1.1.0
@@ -1260,7 +1260,7 @@ importers:
   packages/storage-level:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       classic-level:
         specifier: ^3.0.0
@@ -1332,7 +1332,7 @@ importers:
   packages/storage-sqlite:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       fs-native-extensions:
         specifier: 1.6.0
@@ -1360,7 +1360,7 @@ importers:
   packages/testing:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -1376,10 +1376,10 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.10.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1407,7 +1407,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.10.0
         version: link:../wire
     devDependencies:
       '@raft/base':
@@ -1432,10 +1432,10 @@ importers:
   packages/wire:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/resilience':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../resilience
       protobufjs:
         specifier: ^8.8.1
