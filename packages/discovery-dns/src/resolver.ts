@@ -1,24 +1,6 @@
-import { createSocket } from 'node:dgram';
-import { connect, isIPv6 } from 'node:net';
-import {
-  type Answer,
-  type DecodedPacket,
-  decode,
-  encode,
-  type Packet,
-  type Question,
-  RECURSION_DESIRED,
-  type RecordType,
-  streamDecode,
-  streamEncode,
-  TRUNCATED_RESPONSE,
-} from 'dns-packet';
-
-/** Where a DNS server listens. */
-export interface DnsServer {
-  readonly address: string;
-  readonly port: number;
-}
+import { isIPv6 } from 'node:net';
+import type { Answer, RecordType } from 'dns-packet';
+import { type DnsServer, query, rcodeOf } from './query.js';
 
 /** `1.2.3.4`, `1.2.3.4:5353`, `::1` or `[::1]:5353`. */
 export function parseServer(text: string): DnsServer {
@@ -38,40 +20,15 @@ export interface Records {
   readonly exists: boolean;
 }
 
-/** The library sets `rcode`, but its types omit it. */
-const rcodeOf = (packet: DecodedPacket): string => (packet as DecodedPacket & { readonly rcode: string }).rcode;
-
 /** A server has responded with an error. */
 class ResponseError extends Error {}
-
-/** The largest response that needs no fragments, which many networks drop (RFC 9715). */
-const udpBytes = 1_232;
-
-/** Without EDNS (RFC 6891), Consul returns three records and does not mark the response as truncated. */
-const edns: Answer = {
-  type: 'OPT',
-  name: '.',
-  udpPayloadSize: udpBytes,
-  extendedRcode: 0,
-  ednsVersion: 0,
-  flags: 0,
-  flag_do: false,
-  options: [],
-};
 
 /** The longest timeout per server, before the next one is tried. */
 const longestAttemptMs = 2_000;
 /** How long a server that did not respond is passed over. Otherwise every search domain would wait for it again. */
 const avoidMs = 30_000;
-/** Retransmission interval of a UDP query. */
-const repeatMs = 500;
-/** How long a UDP response that may be complete waits for the one over TCP, which a firewall may drop. */
-const confirmMs = 1_000;
 
-/**
- * Queries DNS servers in turn over UDP, and over TCP if the response may be truncated. Ignores every packet that does not
- * match the query.
- */
+/** Queries DNS servers in turn, until one responds. */
 export class Resolver {
   readonly #servers: readonly DnsServer[];
   readonly #attemptMs: number;
@@ -129,9 +86,10 @@ export class Resolver {
   }
 
   async #ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<Records> {
-    let response = await query(server, { type, name }, [edns], signal);
+    let response = await query(server, { type, name }, 'edns', signal);
     this.#avoidedUntil.delete(server);
-    if (['FORMERR', 'NOTIMP'].includes(rcodeOf(response))) response = await query(server, { type, name }, [], signal);
+    if (['FORMERR', 'NOTIMP'].includes(rcodeOf(response)))
+      response = await query(server, { type, name }, 'plain', signal);
     const rcode = rcodeOf(response);
     if (rcode !== 'NOERROR' && rcode !== 'NXDOMAIN') {
       throw new ResponseError(`the DNS server ${server.address}:${server.port} returned ${rcode} for ${type} ${name}`);
@@ -139,122 +97,4 @@ export class Resolver {
     const { answers = [], additionals = [], authorities = [] } = response;
     return { found: answers, others: answers.length > 0 ? additionals : authorities, exists: rcode === 'NOERROR' };
   }
-}
-
-async function query(
-  server: DnsServer,
-  question: Question,
-  additionals: Answer[],
-  signal: AbortSignal,
-): Promise<DecodedPacket> {
-  const id = Math.floor(Math.random() * 65_536);
-  const packet: Packet = { type: 'query', id, flags: RECURSION_DESIRED, questions: [question], additionals };
-  const isAnswer = (response: DecodedPacket): boolean => {
-    if (response.id !== id || response.type !== 'response') return false;
-    const [asked] = response.questions ?? [];
-    // A server that cannot parse a query does not repeat it.
-    return asked === undefined
-      ? rcodeOf(response) === 'FORMERR'
-      : asked.name.toLowerCase() === question.name.toLowerCase();
-  };
-  const overUdp = await askUdp(server, encode(packet), isAnswer, signal);
-  if (overUdp.flag_tc) return askTcp(server, streamEncode(packet), isAnswer, signal);
-  if (overUdp.byteLength <= udpBytes / 2) return overUdp;
-  // By default, Consul leaves out the records that do not fit, and does not mark the response as truncated.
-  const late = new AbortController();
-  const timer = setTimeout(() => late.abort(), confirmMs);
-  return askTcp(server, streamEncode(packet), isAnswer, AbortSignal.any([signal, late.signal]))
-    .catch(() => overUdp)
-    .finally(() => clearTimeout(timer));
-}
-
-type UdpResponse = DecodedPacket & { readonly byteLength: number };
-
-/** A truncated response may end within a record, so only its question is read. */
-function decodeUdp(bytes: Buffer): UdpResponse {
-  const isTruncated = (bytes.readUInt16BE(2) & TRUNCATED_RESPONSE) !== 0;
-  // Bytes 6 to 11 count the records.
-  return Object.assign(decode(isTruncated ? bytes.fill(0, 6, 12) : bytes), { byteLength: bytes.length });
-}
-
-type Check = (packet: DecodedPacket) => boolean;
-
-/** Resolves with the result of `begin`, or rejects when the signal aborts. Then `end` releases the socket. */
-function exchange<T>(
-  signal: AbortSignal,
-  begin: (resolve: (packet: T) => void, reject: (error: unknown) => void) => () => void,
-): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const abort = (): void => finish(() => reject(signal.reason));
-    const finish = (settle: () => void): void => {
-      signal.removeEventListener('abort', abort);
-      end();
-      settle();
-    };
-    const end = begin(
-      (packet) => finish(() => resolve(packet)),
-      (error) => finish(() => reject(error)),
-    );
-    signal.addEventListener('abort', abort, { once: true });
-  });
-}
-
-function read<T extends DecodedPacket>(bytes: Buffer, parse: (bytes: Buffer) => T | null, isAnswer: Check): T | null {
-  try {
-    const packet = parse(bytes);
-    return packet !== null && isAnswer(packet) ? packet : null;
-  } catch {
-    // Input is untrusted: ignore a malformed packet.
-    return null;
-  }
-}
-
-function askUdp(
-  { address, port }: DnsServer,
-  question: Buffer,
-  isAnswer: Check,
-  signal: AbortSignal,
-): Promise<UdpResponse> {
-  return exchange(signal, (resolve, reject) => {
-    const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
-    socket.on('error', reject);
-    socket.on('message', (bytes) => {
-      const packet = read(bytes, decodeUdp, isAnswer);
-      if (packet !== null) resolve(packet);
-    });
-    let repeating: NodeJS.Timeout | undefined;
-    // Use the event, because a `connect` callback is also called on failure.
-    socket.once('connect', () => {
-      socket.send(question);
-      repeating = setInterval(() => socket.send(question), repeatMs);
-    });
-    socket.connect(port, address);
-    return () => {
-      clearInterval(repeating);
-      socket.close();
-    };
-  });
-}
-
-function askTcp(
-  { address, port }: DnsServer,
-  question: Buffer,
-  isAnswer: Check,
-  signal: AbortSignal,
-): Promise<DecodedPacket> {
-  return exchange(signal, (resolve, reject) => {
-    const socket = connect({ host: address, port }, () => socket.write(question));
-    let bytes = Buffer.alloc(0);
-    socket.on('error', reject);
-    socket.on('end', () =>
-      reject(new Error(`the DNS server ${address}:${port} closed the connection without a response`)),
-    );
-    socket.on('data', (chunk: Buffer) => {
-      bytes = Buffer.concat([bytes, chunk]);
-      // Returns null for a partial packet, although the types do not say so.
-      const packet = read(bytes, streamDecode as typeof decode, isAnswer);
-      if (packet !== null) resolve(packet);
-    });
-    return () => socket.destroy();
-  });
 }
