@@ -190,6 +190,23 @@ describe('withLock', () => {
     expect(await jobs.status()).toMatchObject({ [state]: 1, failures: 0 });
   });
 
+  it('rejects during a stop, so that its job runs again and its cron run is reported', async () => {
+    await using cluster = await start();
+    const old = cluster.addProcess();
+    const [underLateLock, onError] = [vi.fn(), vi.fn()];
+    const handler = () => wait(old.kv, 1_000).then(() => withLock(old.kv, 'x', underLateLock));
+    const jobs = queue(cluster.kv, 'q');
+    queue(old.kv, 'q').work(handler, quiet);
+    cron(old.kv, 'a', '0 3 * * *', handler, { onError });
+    await cluster.advance(60_100);
+    await jobs.push(1, { attempts: 1 });
+    await cluster.advance(100);
+    await old.stop();
+    expect(underLateLock).not.toHaveBeenCalled();
+    expect(await jobs.status()).toMatchObject({ waiting: 1, failures: 0 });
+    expect(onError.mock.calls.map(([{ code }]) => code)).toEqual(['RAFT_STOPPED']);
+  });
+
   it('that ignores its signal does not make a job beside it run again at a stop', async () => {
     await using cluster = await start();
     const old = cluster.addProcess();
