@@ -1,5 +1,5 @@
 import { deepStrictEqual } from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { versionIn } from '../../compat/checkout.mjs';
@@ -17,8 +17,9 @@ export async function checkLowestVersions(checkout) {
     const imports = code.matchAll(/^(?:im|ex)port \{([^}]*)\} from ['"](@raft\/([\w-]+)[^'"]*)/gm);
     for (const [, list = '', specifier = '', folder = ''] of imports) {
       const lowest = ranges[`@raft/${folder}`]?.split('>=')[1];
-      if (lowest === undefined || lowest.localeCompare(versionIn(checkout, folder), 'en', { numeric: true }) > 0)
-        continue;
+      const isReleased = existsSync(join(checkout, 'packages', folder));
+      if (lowest === undefined || !isReleased) continue;
+      if (lowest.localeCompare(versionIn(checkout, folder), 'en', { numeric: true }) > 0) continue;
       const file = pathToFileURL(join(checkout, 'packages', exportedFile(specifier) ?? ''));
       const exported = await import(file.href).catch(() => ({}));
       const names = list.match(/(?<=^\s*|,\s*)\w+/g) ?? [];
