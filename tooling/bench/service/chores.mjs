@@ -4,8 +4,8 @@ import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
-import { secret } from '../lib/secret.mjs';
 import { until } from '../../processes/until.mjs';
+import { secret } from '../lib/secret.mjs';
 
 const long = { timeoutMs: 300_000 };
 const value = 'x'.repeat(256);
