@@ -50,7 +50,8 @@ async function startRunner(core) {
     load: (/** @type {string} */ id) => patched.get(id),
   };
   const options = { root: core, watch: false, reporters: [{}], maxWorkers: 1, testTimeout: 20_000 };
-  const vitest = await createVitest('test', options, { plugins: [plugin] });
+  // The cache of modules goes by the file on disk, so it would serve the source without its patch.
+  const vitest = await createVitest({ ...options, fsModuleCache: false }, { plugins: [plugin] });
   await vitest.standalone();
   return {
     close: () => vitest.close(),

@@ -105,7 +105,8 @@ async function judgeAll(root, code, plan) {
     reporters: [{}],
     execArgv: ['--no-warnings', '--max-old-space-size=1024'],
   };
-  const vitest = await createVitest('test', { ...config, ...quiet }, { plugins: [plugin] });
+  // The cache of modules goes by the file on disk, so it would serve the sources without their mutants.
+  const vitest = await createVitest({ ...config, ...quiet, fsModuleCache: false }, { plugins: [plugin] });
   await vitest.standalone();
   const open = (known = verdictsIn(plan.journal)) => plan.mutants.filter(({ key }) => !known.get(key));
   let isStuck = false;
