@@ -20,6 +20,8 @@ describe('a backup', () => {
     const node = await cluster.leader();
     const machine = cluster.machine('a');
     await node.apply({ add: 1 });
+    // Otherwise the write would wait for the snapshot.
+    machine.concurrentSnapshot = true;
     const { snapshot } = machine;
     let hasBegun = false;
     machine.snapshot = async function* () {
