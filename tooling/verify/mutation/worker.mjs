@@ -1,7 +1,8 @@
 /** A Vitest runner that tries many mutants in one process, because loading the sources takes longer than most tests. */
-import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 import { inject, TestRunner, vi } from 'vitest';
+// Vitest exports this function nowhere else.
+import { startTests } from 'vitest/internal/browser';
 import { append, isStable, notesIn } from './journal.mjs';
 
 /** @import { RunnerTestCase as Task, RunnerTestFile } from 'vitest' */
@@ -9,8 +10,6 @@ import { append, isStable, notesIn } from './journal.mjs';
 /** @import { Mutant } from './mutants.mjs' */
 /** @type {Plan} */
 const { mutants, files, journal, endsAt, mutantMs } = inject(/** @type {never} */ ('mutation'));
-const vitestPath = createRequire(import.meta.url).resolve('vitest/package.json');
-const { startTests } = await import(createRequire(vitestPath).resolve('@vitest/runner'));
 const notes = notesIn(journal);
 const note = (/** @type {Note} */ entry) => notes.push(entry) && append(journal, entry);
 /** The parent starts a new worker while mutants remain. */

@@ -131,6 +131,7 @@ function scoreOf(sample, journal, log) {
   const survivors = judged.filter(({ key }) => known.get(key) !== 'killed');
   for (const { key, file, what } of survivors) log(`${known.get(key)}: ${relative('.', file)}:${what}`);
   const notes = notesIn(journal);
+  if (!notes.some(({ covers }) => covers)) throw new Error('no test has passed without a mutant, so there is no score');
   for (const note of notes) {
     if (note.fails) log(`not used, because it fails without a mutant: ${note.fails}`);
     if (note.covers && !isStable(note, notes)) log(`not used, because it fails when it is repeated: ${note.name}`);
