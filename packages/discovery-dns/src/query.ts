@@ -24,41 +24,38 @@ export interface DnsServer {
 /** The library sets `rcode`, but its types omit it. */
 export const rcodeOf = (packet: DecodedPacket): string => (packet as DecodedPacket & { readonly rcode: string }).rcode;
 
-/** The largest response that needs no fragments, which many networks drop (RFC 9715). */
-const udpBytes = 1_232;
-/** The largest response over UDP where TCP fails, as behind a firewall that passes only UDP to port 53. */
-const fragmentedBytes = 4_096;
-/** How long TCP is tried alone. It goes first, because only its response is certain to be complete. */
-const tcpHeadStartMs = 250;
+/** The largest response over UDP. More than the usual 1,232 bytes (RFC 9715), because some firewalls pass only UDP to port 53. */
+const udpBytes = 4_096;
 /** Retransmission interval of a UDP query. */
 const repeatMs = 500;
 
 /** Without EDNS (RFC 6891), Consul returns three records and does not mark the response as truncated. */
-function edns(udpPayloadSize: number): Answer {
-  return {
-    type: 'OPT',
-    name: '.',
-    udpPayloadSize,
-    extendedRcode: 0,
-    ednsVersion: 0,
-    flags: 0,
-    flag_do: false,
-    options: [],
-  };
+const edns: Answer = {
+  type: 'OPT',
+  name: '.',
+  udpPayloadSize: udpBytes,
+  extendedRcode: 0,
+  ednsVersion: 0,
+  flags: 0,
+  flag_do: false,
+  options: [],
+};
+
+export interface QueryOptions {
+  readonly dialect: 'edns' | 'plain';
+  /** How long UDP is tried alone, and how long a datagram that may be complete waits for TCP. */
+  readonly patienceMs: number;
+  readonly signal: AbortSignal;
 }
 
-/** Asks for a small datagram. If that may be truncated, asks again over TCP, and then for a large datagram. */
-export async function query(
-  server: DnsServer,
-  question: Question,
-  dialect: 'edns' | 'plain',
-  signal: AbortSignal,
-): Promise<DecodedPacket> {
+/**
+ * Asks over UDP, and also over TCP if the datagram may lack records, or is late, as where fragments are dropped.
+ * Records that arrive over TCP win, because only they are certain to be complete.
+ */
+export async function query(server: DnsServer, question: Question, options: QueryOptions): Promise<DecodedPacket> {
   const id = Math.floor(Math.random() * 65_536);
-  const packetFor = (bytes: number): Packet => {
-    const additionals = dialect === 'edns' ? [edns(bytes)] : [];
-    return { type: 'query', id, flags: RECURSION_DESIRED, questions: [question], additionals };
-  };
+  const additionals = options.dialect === 'edns' ? [edns] : [];
+  const packet: Packet = { type: 'query', id, flags: RECURSION_DESIRED, questions: [question], additionals };
   const isAnswer = (response: DecodedPacket): boolean => {
     if (response.id !== id || response.type !== 'response') return false;
     const [asked] = response.questions ?? [];
@@ -67,32 +64,39 @@ export async function query(
       ? rcodeOf(response) === 'FORMERR'
       : asked.name.toLowerCase() === question.name.toLowerCase();
   };
-  const small = await askUdp(server, encode(packetFor(udpBytes)), isAnswer, signal);
-  // By default, Consul leaves out the records that do not fit, and does not mark the response as truncated.
-  if (!small.flag_tc && small.byteLength <= udpBytes / 2) return small;
-
   const answered = new AbortController();
-  const waiting = AbortSignal.any([signal, answered.signal]);
-  const overTcp = askTcp(server, streamEncode(packetFor(udpBytes)), isAnswer, waiting);
-  const inFragments = async (): Promise<DecodedPacket> => {
-    const early = await Promise.race([overTcp.catch(() => undefined), pause(tcpHeadStartMs, waiting)]);
-    if (early !== undefined) return early;
-    waiting.throwIfAborted();
-    const large = await askUdp(server, encode(packetFor(fragmentedBytes)), isAnswer, waiting);
-    return large.flag_tc ? overTcp : large;
+  const signal = AbortSignal.any([options.signal, answered.signal]);
+  const patience = (): Promise<void> => pause(options.patienceMs, signal);
+  const overUdp = askUdp(server, encode(packet), isAnswer, signal);
+  const overTcp = (): Promise<DecodedPacket> => askTcp(server, streamEncode(packet), isAnswer, signal);
+  const preferTcp = async (): Promise<DecodedPacket> => {
+    const response = await overTcp().catch(() => undefined);
+    return response?.answers?.some(({ type }) => type === question.type) ? response : overUdp;
   };
   try {
-    return await Promise.any([overTcp, inFragments()]);
-  } catch (cause) {
-    const where = `${server.address}:${server.port}`;
-    const problem = `the response to ${question.type} ${question.name} is too large for UDP, and the DNS server ${where} did not send it over TCP`;
-    throw new Error(`${problem}: allow TCP to that port`, { cause });
+    const first = await Promise.race([overUdp, patience().then(preferTcp)]);
+    if (!isDatagram(first) || !mayLackRecords(first)) return first;
+    if (!first.flag_tc) return await Promise.race([preferTcp(), patience().then(() => first)]);
+    return await overTcp().catch((cause: unknown) => {
+      const where = `${server.address}:${server.port}`;
+      const problem = `the response to ${question.type} ${question.name} is too large for UDP, and the DNS server ${where} did not send it over TCP`;
+      throw new Error(`${problem}: allow TCP to that port`, { cause });
+    });
   } finally {
     answered.abort();
   }
 }
 
+/**
+ * By default, Consul leaves out the records that do not fit, and does not mark the response as truncated.
+ * With an SRV record it drops the metadata of all nodes, so the size of such a response says nothing.
+ */
+function mayLackRecords({ flag_tc, answers = [], byteLength }: UdpResponse): boolean {
+  return flag_tc || answers.some(({ type }) => type === 'SRV') || byteLength > udpBytes / 2;
+}
+
 type UdpResponse = DecodedPacket & { readonly byteLength: number };
+const isDatagram = (response: DecodedPacket): response is UdpResponse => 'byteLength' in response;
 
 /** A truncated response may end within a record, so only its question is read. */
 function decodeUdp(bytes: Buffer): UdpResponse {
@@ -109,6 +113,7 @@ function exchange<T>(
   begin: (resolve: (packet: T) => void, reject: (error: unknown) => void) => () => void,
 ): Promise<T> {
   return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
     const abort = (): void => finish(() => reject(signal.reason));
     const finish = (settle: () => void): void => {
       signal.removeEventListener('abort', abort);

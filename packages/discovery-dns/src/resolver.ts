@@ -86,10 +86,11 @@ export class Resolver {
   }
 
   async #ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<Records> {
-    let response = await query(server, { type, name }, 'edns', signal);
+    const options = { patienceMs: this.#attemptMs / 8, signal };
+    let response = await query(server, { type, name }, { ...options, dialect: 'edns' });
     this.#avoidedUntil.delete(server);
     if (['FORMERR', 'NOTIMP'].includes(rcodeOf(response)))
-      response = await query(server, { type, name }, 'plain', signal);
+      response = await query(server, { type, name }, { ...options, dialect: 'plain' });
     const rcode = rcodeOf(response);
     if (rcode !== 'NOERROR' && rcode !== 'NXDOMAIN') {
       throw new ResponseError(`the DNS server ${server.address}:${server.port} returned ${rcode} for ${type} ${name}`);
