@@ -94,11 +94,13 @@ function* finalCalls(world: World, clients: Workload): Generator<void, void> {
   checkStates(world);
 }
 
-/** The operator may add a removed node back during the final calls. It gets the usual time to catch up and be promoted. */
+/**
+ * A removed node may return during the final calls, through the operator or `autoRejoin`. It gets the usual time to catch
+ * up and be promoted.
+ */
 function* finishRejoins(world: World, members: readonly Host[]): Generator<void, void> {
   const deadline = world.now + boundMs;
-  const isRejoining = (host: Host): boolean => host.harm === 'replaced' && !members.includes(host);
-  if (!membersOf(world).some(isRejoining)) return;
+  if (membersOf(world).every((host) => members.includes(host))) return;
   while (problemOf(world) !== null && world.now < deadline) yield* world.runUntil(world.now + lookEveryMs);
 }
 
