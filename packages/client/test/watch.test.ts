@@ -20,10 +20,11 @@ it('sees a command that was applied on a connection that broke before the watch 
   const { proxy, journal } = cluster.leader;
   proxy.drops = 'responses';
   const watch = remote.watch('all');
-  void remote.apply('after');
+  const applied = remote.apply('after');
   await until(() => expect(journal.commands).toEqual(['after']));
   proxy.cut();
   expect((await watch.next()).value.events).toEqual(['after']);
+  await applied;
 });
 
 it('a slow consumer holds up nothing but itself', async () => {
