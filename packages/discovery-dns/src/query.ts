@@ -45,11 +45,16 @@ export interface QueryOptions {
   readonly dialect: 'edns' | 'plain';
   /** How long UDP is tried alone, and how long a datagram that may be complete waits for TCP. */
   readonly patienceMs: number;
+  /**
+   * Whether the response may need fragments, which some networks drop. Only then is TCP tried for a late datagram,
+   * because a connection for each node can overwhelm a slow server.
+   */
+  readonly mayBeLarge: boolean;
   readonly signal: AbortSignal;
 }
 
 /**
- * Asks over UDP, and also over TCP if the datagram may lack records, or is late, as where fragments are dropped.
+ * Asks over UDP, and also over TCP if the datagram may lack records, or may be large and is late.
  * Records that arrive over TCP win, because only they are certain to be complete.
  */
 export async function query(server: DnsServer, question: Question, options: QueryOptions): Promise<DecodedPacket> {
@@ -69,15 +74,24 @@ export async function query(server: DnsServer, question: Question, options: Quer
   const patience = (): Promise<void> => pause(options.patienceMs, signal);
   const overUdp = askUdp(server, encode(packet), isAnswer, signal);
   const overTcp = (): Promise<DecodedPacket> => askTcp(server, streamEncode(packet), isAnswer, signal);
-  const preferTcp = async (): Promise<DecodedPacket> => {
-    const response = await overTcp().catch(() => undefined);
-    return response?.answers?.some(({ type }) => type === question.type) ? response : overUdp;
+  const recordsOverTcp = async (): Promise<DecodedPacket> => {
+    const response = await overTcp();
+    if (!response.flag_tc && response.answers?.some(({ type }) => type === question.type)) return response;
+    throw new Error('the response over TCP lacks records');
+  };
+  const earlier: Promise<DecodedPacket>[] = [];
+  const whenLate = async (): Promise<DecodedPacket> => {
+    await patience();
+    const attempt = recordsOverTcp();
+    earlier.push(attempt);
+    return attempt.catch(() => overUdp);
   };
   try {
-    const first = await Promise.race([overUdp, patience().then(preferTcp)]);
+    const first = await (options.mayBeLarge ? Promise.race([overUdp, whenLate()]) : overUdp);
     if (!isDatagram(first) || !mayLackRecords(first)) return first;
-    if (!first.flag_tc) return await Promise.race([preferTcp(), patience().then(() => first)]);
-    return await overTcp().catch((cause: unknown) => {
+    if (!first.flag_tc) return await Promise.race([recordsOverTcp().catch(() => first), patience().then(() => first)]);
+    // An earlier connection may date from an outage, or be the only one that the server allows.
+    return await Promise.any([overTcp(), ...earlier]).catch((cause: unknown) => {
       const where = `${server.address}:${server.port}`;
       const problem = `the response to ${question.type} ${question.name} is too large for UDP, and the DNS server ${where} did not send it over TCP`;
       throw new Error(`${problem}: allow TCP to that port`, { cause });

@@ -20,6 +20,13 @@ export interface Records {
   readonly exists: boolean;
 }
 
+interface ResolveOptions {
+  /** The timeout of the last server. */
+  readonly lastMs?: number;
+  /** True for the list of nodes. */
+  readonly mayBeLarge?: boolean;
+}
+
 /** A server has responded with an error. */
 class ResponseError extends Error {}
 
@@ -46,7 +53,7 @@ export class Resolver {
     let failure: ResponseError | undefined;
     for (const name of names) {
       try {
-        const records = await this.resolve(name, type, signal, lastMs);
+        const records = await this.resolve(name, type, signal, { lastMs, mayBeLarge: true });
         if (records.found.some((answer) => answer.type === type)) return records;
         empty = { found: [], others: [...empty.others, ...records.others], exists: empty.exists || records.exists };
       } catch (error) {
@@ -58,8 +65,9 @@ export class Resolver {
     return empty;
   }
 
-  /** Finds nothing if the name does not exist. `lastMs` is the timeout of the last server. */
-  async resolve(name: string, type: RecordType, signal: AbortSignal, lastMs = 0): Promise<Records> {
+  /** Finds nothing if the name does not exist. */
+  async resolve(name: string, type: RecordType, signal: AbortSignal, options: ResolveOptions = {}): Promise<Records> {
+    const { lastMs = 0, mayBeLarge = false } = options;
     let failure: unknown = new Error('no DNS server is configured: set the servers option');
     const avoided = this.#servers.filter((server) => performance.now() < (this.#avoidedUntil.get(server) ?? 0));
     const servers = [...this.#servers.filter((server) => !avoided.includes(server)), ...avoided];
@@ -73,7 +81,7 @@ export class Resolver {
       const silence = `the DNS server ${server.address}:${server.port} did not respond within ${limitMs} ms`;
       const timer = setTimeout(() => late.abort(new Error(silence)), limitMs);
       try {
-        return await this.#ask(server, name, type, AbortSignal.any([signal, late.signal]));
+        return await this.#ask(server, name, type, mayBeLarge, AbortSignal.any([signal, late.signal]));
       } catch (error) {
         if (late.signal.aborted) this.#avoidedUntil.set(server, performance.now() + avoidMs);
         // After an error response the search goes on to the next domain, so another server's silence must not replace it.
@@ -85,8 +93,14 @@ export class Resolver {
     throw failure;
   }
 
-  async #ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<Records> {
-    const options = { patienceMs: this.#attemptMs / 8, signal };
+  async #ask(
+    server: DnsServer,
+    name: string,
+    type: RecordType,
+    mayBeLarge: boolean,
+    signal: AbortSignal,
+  ): Promise<Records> {
+    const options = { patienceMs: this.#attemptMs / 8, mayBeLarge, signal };
     let response = await query(server, { type, name }, { ...options, dialect: 'edns' });
     this.#avoidedUntil.delete(server);
     if (['FORMERR', 'NOTIMP'].includes(rcodeOf(response)))

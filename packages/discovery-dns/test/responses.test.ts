@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { decode, encode, streamDecode, streamEncode, TRUNCATED_RESPONSE } from 'dns-packet';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { range } from '../../../tooling/vitest/lists.ts';
@@ -13,6 +14,7 @@ const v4 = (host: string) => ({ type: 'A', name: host, data: '10.0.0.1' });
 const v6 = (host: string) => ({ type: 'AAAA', name: host, data: 'fd00::1' });
 const refused = { flags: 5, answers: [] };
 const withoutNodes = {
+  'is truncated': { flags: TRUNCATED_RESPONSE, answers: [srv(1)] },
   'has no records': { answers: [] },
   'has only an alias': { answers: [{ type: 'CNAME', name, data: 'other.raft.test' }] },
   'returns NOTIMP': { flags: 4, answers: [] },
@@ -26,7 +28,9 @@ async function discoveryOf(zone, settings = {}) {
   const respond = ({ id, questions }) => ({ type: 'response', id, questions, ...zone(questions[0]) });
   const tcp = createServer((socket) => {
     socket.on('error', () => {});
-    socket.on('data', (bytes) => {
+    if (settings.onConnection?.() === 'refuse') return socket.destroy();
+    socket.on('data', async (bytes) => {
+      if (settings.tcpDelayMs) await sleep(settings.tcpDelayMs);
       const response = respond(streamDecode(bytes));
       if (isDown || overTcp === 'closes') socket.end();
       else if (overTcp === 'responds') socket.write(streamEncode(response));
@@ -36,8 +40,8 @@ async function discoveryOf(zone, settings = {}) {
   });
   await once(tcp.listen(0, '127.0.0.1'), 'listening');
   const udp = createSocket('udp4', (bytes, from) => {
-    if (isDown) return;
     const query = decode(bytes);
+    if (isDown || settings.drops?.(query.questions[0])) return;
     const room = query.additionals[0].udpPayloadSize;
     const whole = encode(respond(query));
     const datagram = whole.length > room ? fit(respond(query), room) : whole;
@@ -98,6 +102,26 @@ describe('a long list of nodes', () => {
     expect(await nodesOf(zoneOf(100), { fit: marks, isDownUntilTcp: true })).toHaveLength(100);
   });
 
+  it('arrives whole over an earlier connection, if the server refuses the next one', async () => {
+    let connections = 0;
+    const settings = {
+      fit: marks,
+      drops: ({ type }) => type === 'SRV' && connections % 2 === 0,
+      onConnection: () => (++connections % 2 === 0 ? 'refuse' : 'accept'),
+      tcpDelayMs: 600,
+    };
+    const discovery = await discoveryOf(zoneOf(100), settings);
+    expect(await discovery.getNodes()).toHaveLength(100);
+  });
+
+  it('opens no connection for each node whose datagram is late', async () => {
+    let connections = 0;
+    const asked = new Set();
+    const drops = ({ name, type }) => type === 'A' && !asked.has(name) && asked.add(name);
+    expect(await nodesOf(zoneOf(20), { drops, onConnection: () => connections++ })).toHaveLength(20);
+    expect(connections).toBeLessThan(20);
+  });
+
   it.each(['closes', 'is silent', ...Object.keys(withoutNodes)])(
     'arrives whole in a datagram if TCP %s',
     async (overTcp) => {
@@ -126,6 +150,12 @@ describe("a node's address", () => {
   it("is the response's IPv6 address if the server rejects the query for A", async () => {
     const zone = ({ type }) => (type === 'SRV' ? { answers: [srv(1)], additionals: [v6(host)] } : refused);
     expect(await nodesOf(zone)).toMatchObject([{ address: 'fd00::1' }]);
+  });
+
+  it("is the response's IPv6 address if the query for A gets no response", async () => {
+    const zone = ({ type }) => (type === 'SRV' ? { answers: [srv(1)], additionals: [v6(host)] } : {});
+    const settings = { drops: ({ type }) => type === 'A', options: { timeoutMs: 2_000 } };
+    expect(await nodesOf(zone, settings)).toMatchObject([{ address: 'fd00::1' }]);
   });
 
   it('stays IPv4 while the query for A fails', async () => {
