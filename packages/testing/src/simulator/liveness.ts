@@ -100,7 +100,8 @@ function* finalCalls(world: World, clients: Workload): Generator<void, void> {
  */
 function* finishRejoins(world: World, members: readonly Host[]): Generator<void, void> {
   const deadline = world.now + boundMs;
-  if (membersOf(world).every((host) => members.includes(host))) return;
+  // Without a leader, a founder that was removed would look as if it had returned.
+  if (world.leader === null || membersOf(world).every((host) => members.includes(host))) return;
   while (problemOf(world) !== null && world.now < deadline) yield* world.runUntil(world.now + lookEveryMs);
 }
 
