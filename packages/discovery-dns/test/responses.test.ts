@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decode, encode, streamDecode, streamEncode, TRUNCATED_RESPONSE } from 'dns-packet';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { range } from '../../../tooling/vitest/lists.ts';
 import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { dnsDiscovery } from '../src/index.js';
@@ -165,5 +165,15 @@ describe("a node's address", () => {
     const discovery = await discoveryOf(({ type }) => ({ SRV: list, A: forA })[type] ?? {});
     forA = refused;
     expect(await discovery.getNodes()).toMatchObject([{ address: '10.0.0.1' }, { address: '10.0.0.1' }]);
+  });
+
+  it('stays IPv4, with a warning, if that query fails for every node of the response', async () => {
+    let forA = { answers: [v4(host)] };
+    const list = { answers: [srv(1)], additionals: [v6(host)] };
+    const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
+    const discovery = await discoveryOf(({ type }) => ({ SRV: list, A: forA })[type] ?? {}, { options: { logger } });
+    forA = refused;
+    expect(await discovery.getNodes()).toMatchObject([{ address: '10.0.0.1' }]);
+    expect(logger.warn).toHaveBeenCalled();
   });
 });
