@@ -42,6 +42,8 @@ it('two joinCluster calls on one long directory path share a member, and the sec
   const contenders = () => second.kv.count('_coordination/lock/other/');
   const waiting = lock(third.kv, 'other', { ttlMs: 600_000 }).catch((error) => error);
   await expect.poll(contenders, { timeout: 20_000 }).toBe(2);
+  // The waiter must know its lease, because the stop below waits for no response. This write's response comes after that one.
+  await third.kv.set('after', true);
   // No application code runs under a lock that is still awaited, so even a stop with a timeout of 0 removes the waiter.
   await third.stop({ timeoutMs: 0 });
   expect(await waiting).toMatchObject({ code: 'RAFT_STOPPED' });
