@@ -765,7 +765,7 @@ importers:
         specifier: ~1.9.0
         version: 1.9.1
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       '@raft/kv':
         specifier: workspace:~
@@ -919,7 +919,7 @@ importers:
   packages/kv:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
     devDependencies:
       '@raft/core':

@@ -96,13 +96,17 @@ export async function persist<T>(
   }
 }
 
-/** Resolves to null if a graceful stop interrupts `step`, so that the calling loop can end without an error. */
+/**
+ * Resolves to null if a graceful stop interrupts `step`, so that the calling loop can end without an error. Like a signal,
+ * that waits for the jobs and cron runs: one that contains the loop would return, and seem to have finished.
+ */
 export async function unlessStopped<T>({ holdings }: Kv, step: Promise<T>): Promise<T | null> {
   try {
     return await step;
   } catch (error) {
-    if (holdings.isGraceful && error instanceof RaftError && error.code === 'RAFT_STOPPED') return null;
-    throw error;
+    if (!holdings.isGraceful || !(error instanceof RaftError) || error.code !== 'RAFT_STOPPED') throw error;
+    await holdings.runs.over();
+    return null;
   }
 }
 

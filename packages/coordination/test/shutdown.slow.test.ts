@@ -76,6 +76,22 @@ describe.each(Object.entries(holders))('a %s that is in use at a stop', (_, acqu
 });
 
 describe('a graceful stop', () => {
+  it.each([
+    [5, { completed: 1, waiting: 0 }],
+    [100, { completed: 0, waiting: 1 }],
+  ])('leaves a job of %i s that follows the signal of an earlier lock with %o', async (seconds, status) => {
+    await using cluster = await deploy();
+    const held = await lock(cluster.old, 'x');
+    const released = aborted(held.signal).then(() => held.release());
+    queue(cluster.old, 'q').work(async () => {
+      for (let i = 0; i < seconds && !held.signal.aborted; i++) await after(1_000);
+    });
+    await queue(cluster.next, 'q').push(1);
+    await after(500);
+    await Promise.all([cluster.stop(), released]);
+    expect(await queue(cluster.next, 'q').status()).toMatchObject(status);
+  });
+
   it('does not wait for a job whose claim has expired', async () => {
     await using cluster = await deploy();
     await holders.job(cluster.old);
@@ -151,7 +167,8 @@ describe('a graceful stop', () => {
       });
       await until(() => log.length > 0);
       handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
-      expect(await timed(cluster.stop())).toBeLessThan(4_500);
+      // The signal of a cron run aborts only at the timeout.
+      expect(await timed(cluster.stop())).toBeLessThan(kind === 'cron' ? 5_500 : 4_500);
       await until(() => log.length === 3, { withinMs: 1_100 });
       expect(await done).toBeUndefined();
       expect(log).toEqual(['started', 'finished', 'successor']);
@@ -167,7 +184,8 @@ describe('a graceful stop', () => {
       await until(() => log.length > 0);
       await lock(cluster.old, 'other');
       handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
-      expect(await timed(cluster.stop({ timeoutMs: 1_000, releaseAfterMs: 0 }))).toBeLessThan(1_500);
+      const stopMs = await timed(cluster.stop({ timeoutMs: 1_000, releaseAfterMs: 0 }));
+      expect(stopMs).toBeLessThan(kind === 'cron' ? 2_000 : 1_500);
       expect(await tryLock(cluster.next, 'other')).not.toBeNull();
       await after(1_000);
       expect(log).toEqual(['started']);

@@ -7,7 +7,7 @@ export type Kv = KvClient<JsonValue | object>;
 
 /** The options of `joinCluster`; or a `kv` that you stop yourself, such as that of `createTestCluster`. */
 export type RaftModuleOptions = ((JoinOptions & Pick<StopOptions, 'releaseAfterMs'>) | { readonly kv: Kv }) & {
-  /** At shutdown, running jobs get this many milliseconds to finish before their signals abort. Default 10,000. */
+  /** At shutdown, running jobs get this many milliseconds to finish before Nest closes the providers. Default 10,000. */
   readonly drainMs?: number | undefined;
   /** False: this instance does not run the methods with `@RaftCron`. Default true. */
   readonly cron?: boolean | undefined;

@@ -23,9 +23,9 @@ import { remoteService } from './service/remote.js';
 
 interface Joined extends AsyncDisposable, ClusterService {
   /**
-   * Takes no new locks or jobs, aborts the signals of those that this process has, and waits up to `timeoutMs` for
-   * their holders to release them. The rest expires, unless `releaseAfterMs` is given. Then the member, if this process
-   * runs it, passes to another process of its directory or transfers leadership. Idempotent.
+   * Takes no new locks or jobs, and gives running jobs and cron runs `timeoutMs` to finish. Then it aborts all signals,
+   * and waits for the holders. What they do not release expires, unless `releaseAfterMs` is given. Then the member, if
+   * this process runs it, passes to another process of its directory or transfers leadership. Idempotent.
    */
   stop(options?: StopOptions): Promise<void>;
   /** Resolves after `stop`, and rejects if the member fails. A rejection that nobody handles ends the process. */

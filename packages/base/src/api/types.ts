@@ -128,14 +128,15 @@ export interface StopOptions {
    * milliseconds. By default the first two get 5 000, and the snapshot then gets up to 60 s, unless it makes no progress
    * for 5 s. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing
    * the storage is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Before these steps,
-   * the stop waits up to the same time for the holders of locks, leases and jobs. Having a learner promoted may also take
-   * the same time, but at most 5 s. Leaving the cluster takes at most 12 s, or a `timeoutMs` that is given and is less.
+   * jobs and cron runs get the same time to finish, and the holders of locks and leases get the rest of it, but at least
+   * half. Having a learner promoted may also take the same time, but at most 5 s.
+   * Leaving the cluster takes at most 12 s, or a `timeoutMs` that is given and is less.
    */
   readonly timeoutMs?: number;
   /**
    * Releases the locks, jobs and leases from `lock`, `take`, `grant` and similar calls this many milliseconds after
    * their signals have aborted, even if they are still in use. Default: never, so anything that its holder has not
-   * released within `timeoutMs` is left to expire.
+   * released in time is left to expire.
    */
   readonly releaseAfterMs?: number;
 }

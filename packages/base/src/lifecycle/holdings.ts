@@ -28,8 +28,11 @@ export interface WindDownOptions {
  */
 const releaseTimeoutMs = 2_000;
 
-/** A stop of more than a day has no real limit. Half of it would be a hang beside a handler that runs until its signal aborts. */
-const timeForRuns = (timeoutMs: number): number => (timeoutMs > 86_400_000 ? 2_500 : timeoutMs / 2);
+/**
+ * When a stop aborts the runs' own signals. One of more than a day has no real limit, and would hang beside a handler that
+ * runs until its signal aborts. A run that does not read that signal still gets all of the time.
+ */
+const abortRunsAfterMs = (timeoutMs: number): number => (timeoutMs > 86_400_000 ? 5_000 : timeoutMs);
 
 function isOverloaded(outcome: PromiseSettledResult<unknown>): boolean {
   return outcome.status === 'rejected' && Object(outcome.reason).code === 'RAFT_OVERLOADED';
@@ -54,10 +57,7 @@ export class Holdings {
     return this.#stopping.signal;
   }
 
-  /**
-   * Aborts halfway through a graceful stop, and when the node ends. Jobs and cron runs may finish undisturbed until then,
-   * and have the second half to react to their signals.
-   */
+  /** Aborts the signals of jobs and cron runs: after the timeout of a graceful stop, and when the node ends. */
   get abortingRuns(): AbortSignal {
     return this.#abortingRuns.signal;
   }
@@ -105,10 +105,15 @@ export class Holdings {
     this.#isGraceful = true;
     this.#stopping.abort(reason);
     for (const holding of this.#holdings) holding.interrupt(reason);
-    if (options.timeoutMs <= 0) this.#abortRuns(reason);
+    if (options.timeoutMs <= 0) this.#expireRuns(reason);
     if (this.#isEmpty()) return undefined;
-    const halfway = clock.setTimer(() => this.#abortRuns(reason), timeForRuns(options.timeoutMs));
-    return this.#handOver(clock, options).finally(() => halfway.cancel());
+    const timers = [
+      clock.setTimer(() => this.#expireRuns(reason), options.timeoutMs),
+      clock.setTimer(() => this.#abortingRuns.abort(reason), abortRunsAfterMs(options.timeoutMs)),
+    ];
+    return this.#handOver(clock, options).finally(() => {
+      for (const timer of timers) timer.cancel();
+    });
   }
 
   /**
@@ -119,7 +124,7 @@ export class Holdings {
     this.#hasEnded = true;
     this.#stopping.abort(reason);
     for (const holding of this.#holdings) holding.abandon(reason);
-    this.#abortingRuns.abort(reason);
+    this.#expireRuns(reason);
     this.#holdings.clear();
     this.#tasks.clear();
     this.#onChange?.();
@@ -134,18 +139,17 @@ export class Holdings {
     this.end(reason);
   }
 
-  #abortRuns(reason: RaftError): void {
+  #expireRuns(reason: RaftError): void {
     this.#abortingRuns.abort(reason);
-    this.runs.stopWaiting();
+    this.runs.expire();
   }
 
   async #handOver(clock: Clock, { timeoutMs, releaseAfterMs }: WindDownOptions): Promise<void> {
-    const deadline = clock.now() + timeoutMs;
-    // `releaseAfterMs` is the holders' time to react, so it counts from when they are told.
-    if (typeof releaseAfterMs === 'number') {
-      await this.#until(() => !this.runs.delaysLeases, clock, timeForRuns(timeoutMs));
-    }
-    await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? timeoutMs);
+    const startedAt = clock.now();
+    if (this.runs.delaysLeases) await this.runs.over();
+    // The holders are told only now, and need time to react even if the runs have used up the timeout.
+    const deadline = Math.max(startedAt + timeoutMs, clock.now() + timeoutMs / 2);
+    await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? deadline - clock.now());
     // A running task may use a lock that it took itself, so nothing is released until the tasks finish or time runs
     // out.
     await this.#until(() => this.#tasks.size === 0, clock, deadline - clock.now());

@@ -1,58 +1,55 @@
 export interface Run extends Disposable {
-  /** Whether a stop has told the holder of a lease to finish, which this run may have taken, and the holder can have noticed. */
+  /** Whether a stop has run out of time for this run, which may therefore have given up at some signal. */
   wasInterrupted(): boolean;
 }
 
 /**
- * The jobs and cron runs in progress. A handler may give up at the signal of a lock just as at its own, so a stop
- * interrupts leases only once the runs have ended or are aborted.
+ * The jobs and cron runs in progress. A handler may give up at the signal of any lock just as at its own, and nobody can
+ * see which one it follows. So a stop tells no holder while a run still has time, and trusts no run that returns later.
  */
 export class Runs {
-  #started = 0;
   #inProgress = 0;
-  /** The leases that have been interrupted. The runs with numbers below `earlier` began before such a lease. */
-  readonly #interrupted: { readonly earlier: number; isObserved(): boolean }[] = [];
-  #waits = true;
+  #areOverdue = false;
   readonly #waiting: (() => void)[] = [];
 
+  /** Whether a run is in progress and still has time. */
   get delaysLeases(): boolean {
-    return this.#inProgress > 0 && this.#waits;
+    return this.#inProgress > 0 && !this.#areOverdue;
   }
 
+  /** Call before a stop begins, because the holders may have been told afterwards. */
   begin(): Run {
-    const number = this.#started++;
     this.#inProgress++;
     return {
-      wasInterrupted: () => this.#interrupted.some(({ earlier, isObserved }) => number < earlier && isObserved()),
+      wasInterrupted: () => this.#areOverdue,
       [Symbol.dispose]: () => {
         this.#inProgress--;
-        this.#interruptLeases();
+        this.#tellWaiting();
       },
     };
   }
 
-  /**
-   * Call at the grant of a lease. Returns its holding's `interrupt`. `tell` returns false if the lease has already ended.
-   * `isObserved` is called when a run ends, because a holder may first check its lease after the interruption.
-   */
-  deferred<Reason>(tell: (reason: Reason) => boolean, isObserved: () => boolean): (reason: Reason) => void {
-    const earlier = this.#started;
+  /** Returns a holding's `interrupt`, which calls `tell` once the runs have ended or are overdue. */
+  deferred<Reason>(tell: (reason: Reason) => void): (reason: Reason) => void {
     return (reason) => {
-      this.#waiting.push(() => {
-        if (tell(reason)) this.#interrupted.push({ earlier, isObserved });
-      });
-      this.#interruptLeases();
+      this.#waiting.push(() => tell(reason));
+      this.#tellWaiting();
     };
   }
 
-  /** From now on, leases are interrupted without waiting for the runs. */
-  stopWaiting(): void {
-    this.#waits = false;
-    this.#interruptLeases();
+  /** Resolves once the runs have ended or are overdue. */
+  over(): Promise<void> {
+    return new Promise((resolve) => this.deferred<void>(resolve)());
   }
 
-  #interruptLeases(): void {
+  /** Ends the time of all runs. */
+  expire(): void {
+    this.#areOverdue = true;
+    this.#tellWaiting();
+  }
+
+  #tellWaiting(): void {
     if (this.delaysLeases) return;
-    for (const interrupt of this.#waiting.splice(0)) interrupt();
+    for (const tell of this.#waiting.splice(0)) tell();
   }
 }

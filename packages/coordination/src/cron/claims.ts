@@ -42,6 +42,9 @@ export async function claimAndRun(
     using _running = lease.inUse();
     stopping.throwIfAborted();
     lease.ignoreStop();
+    // The run counts from here: a stop during the claim must not abort a signal that the job is about to follow.
+    using inProgress = new DisposableStack();
+    const { wasInterrupted } = inProgress.use(kv.holdings.runs.begin());
     const start = async (call?: ApplyOptions) => {
       const run = runOf(setup, claim);
       const running = { ...stored.set('running', run.instance), lease: lease.id };
@@ -52,7 +55,8 @@ export async function claimAndRun(
     const { run, ok, index } = await despiteOverload(kv, start, urgent, patienceFor(setup, claim, stopping));
     if (!ok) return;
     lease.signal.throwIfAborted();
-    const outcome = await perform(setup, job, claim, run, { aborting, leased: lease.signal });
+    const outcome = await perform(setup, job, claim, run, { aborting, leased: lease.signal, wasInterrupted });
+    inProgress.dispose();
     const record = {
       if: [{ key: `${prefix}last`, version: index }],
       then: [...end(stored, { ...run, ...outcome, finishedAt: iso(kv.clock.wallNow()) }), stored.delete('running')],

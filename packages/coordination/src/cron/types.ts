@@ -118,7 +118,7 @@ export interface CronJob extends CronControls, AsyncDisposable {
   nextTick(): Date;
   /**
    * Stops taking part, and waits for a run on this instance unless that run is the caller. After `timeoutMs` (default
-   * 2 500) it aborts the run's signal, and goes on waiting. Stopping the node also ends the job.
+   * 5 000) it aborts the run's signal, and goes on waiting. Stopping the node also ends the job.
    */
   stop(options?: { readonly timeoutMs?: number }): Promise<void>;
 }

@@ -51,21 +51,16 @@ export class Taker<T> {
     using _taking = this.#api.kv.holdings.task();
     const [consumer = this.#newConsumer()] = this.#parked.keys();
     this.#parked.get(consumer)?.();
-    try {
-      const { job } = await this.#next(
-        consumer,
-        options,
-        () => this.#hasWaited,
-        (placed) => this.#park(placed),
-      );
-      // The consumer has its job, and is no longer registered as idle. But after a long wait it may still share the
-      // lease that shows this process to be alive, and `leave` gives that up.
-      void consumer.leave();
-      return job;
-    } catch (error) {
-      await consumer.leave();
-      throw error;
-    }
+    const { job } = await this.#next(
+      consumer,
+      options,
+      () => this.#hasWaited,
+      (placed) => this.#park(placed),
+    );
+    // The consumer has its job, and is no longer registered as idle. But after a long wait it may still share the
+    // lease that shows this process to be alive, and `leave` gives that up.
+    void consumer.leave();
+    return job;
   }
 
   async *jobs(options: WaitOptions): AsyncGenerator<Job<T>, void> {
@@ -116,6 +111,9 @@ export class Taker<T> {
         if (claim !== null) return deliver(claim);
         signal.throwIfAborted();
       }
+    }).catch(async (error: unknown) => {
+      await consumer.leave();
+      throw error;
     });
   }
 

@@ -116,7 +116,7 @@ export interface Job<T> {
 /** A job as a handler of `work` gets it. */
 export interface RunningJob<T> extends Job<T> {
   /**
-   * Aborts when the job is cancelled, removed or out of time, when its claim may be lost, and halfway through a shutdown.
+   * Aborts when the job is cancelled, removed or out of time, when its claim may be lost, and at a shutdown's timeout.
    * If a handler has taken the signal and returns after the abort, the job runs again, unless the handler has called `ack`.
    */
   readonly signal: AbortSignal;

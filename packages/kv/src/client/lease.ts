@@ -40,8 +40,6 @@ export interface OwnLease extends KvRenewedLease {
   onEnd(listener: () => void): void;
   /** Whether it may have expired before it was revoked. Unlike with `isHeld`, the start of a stop does not count. */
   mayBeLost(): boolean;
-  /** Says whether the holder can have noticed a stop, and so may have given up. It is true unless a recipe knows better. */
-  setObserved(isObserved: boolean): void;
 }
 
 export interface LeaseClient {
@@ -104,7 +102,6 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
   let isRevoking = false;
   let isLost = false;
   let ignoresStop = false;
-  let isObserved = true;
 
   const tell = (why: string, cause?: unknown): void => {
     if (ending !== undefined) return;
@@ -146,14 +143,13 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
     }
   };
 
-  const tellOfStop = (reason: RaftError): boolean => {
-    if (ignoresStop || ending !== undefined) return false;
+  const tellOfStop = (reason: RaftError): void => {
+    if (ignoresStop) return;
     tell('ends because its process is stopping. Finish the work that it protects, and release it', reason);
-    return true;
   };
 
   const holding: Holding = {
-    interrupt: holdings.runs.deferred(tellOfStop, () => isObserved),
+    interrupt: holdings.runs.deferred(tellOfStop),
     isUnused: () => isRevoking,
     release: (timeoutMs) => revoke({ timeoutMs }),
     abandon: (reason) => lost(`cannot be renewed (${reason.code}). Stop the work that it protects`, reason),
@@ -173,9 +169,6 @@ function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (orde
     },
     onEnd(listener) {
       onEnd = listener;
-    },
-    setObserved(value) {
-      isObserved = value;
     },
     ignoreStop() {
       ignoresStop = true;

@@ -66,10 +66,10 @@ describe('a job', () => {
   });
 
   it.each([
-    ['needs less than half of the time', 'completed', (kv, job) => steps(kv, 2, job.signal)],
-    ['needs more', 'waiting', (kv, job) => steps(kv, 4, job.signal)],
-    ['never takes its signal', 'completed', (kv) => wait(kv, 4_000)],
-    ['acknowledges after the abort', 'completed', (kv, job) => steps(kv, 4, job.signal).then(() => job.ack())],
+    ['needs less than the time', 'completed', (kv, job) => steps(kv, 5, job.signal)],
+    ['needs more', 'waiting', (kv, job) => steps(kv, 7, job.signal)],
+    ['never takes its signal, and returns after the time', 'waiting', (kv) => wait(kv, 6_000)],
+    ['acknowledges after the abort', 'completed', (kv, job) => steps(kv, 7, job.signal).then(() => job.ack())],
     ['is refused a lock', 'waiting', (kv) => wait(kv, 1_000).then(() => withLock(kv, 'x', () => {}))],
   ])('whose handler %s of a stop is %s, and has lost no attempt', async (_, state, handler) => {
     await using cluster = await start();
@@ -92,8 +92,8 @@ describe('a cron run', () => {
   };
 
   it.each([
-    [2, 'shutdown', 'succeeded'],
-    [2, 'stop', 'succeeded'],
+    [5, 'shutdown', 'succeeded'],
+    [5, 'stop', 'succeeded'],
     [60, 'shutdown', 'failed'],
     [60, 'stop', 'failed'],
     [60, 'long shutdown', 'succeeded'],
@@ -109,7 +109,7 @@ describe('a cron run', () => {
     await interruptions[kind](old, job);
     await cluster.advance(600_000);
     expect([(await next.lastRun()).state, run.mock.calls.length]).toEqual([state, 1]);
-    expect(step).toHaveBeenCalledTimes(state === 'failed' ? 3 : seconds);
+    expect(step).toHaveBeenCalledTimes(state === 'failed' ? 6 : seconds);
     const errors = onError.mock.calls.map(([{ message }]) => message);
     expect(errors).toEqual(state === 'failed' ? [expect.stringContaining('03:00:00.000Z was broken off')] : []);
   });
@@ -169,15 +169,14 @@ describe('withLock', () => {
     await steps(kv, count, held.signal);
   }
 
-  const checking = (kv, check) => withLock(kv, 'x', (held) => wait(kv, 4_000).then(() => check(held)));
+  const checking = (kv, check) => withLock(kv, 'x', (held) => wait(kv, 6_000).then(() => check(held)));
 
   it.each([
     ['gives up at its signal', 'waiting', (kv) => underLock(kv, 100)],
     ['gives up at the signal of a semaphore', 'waiting', (kv) => underPermit(kv, 100)],
     ['first reads its signal after the abort', 'waiting', (kv) => checking(kv, (held) => held.signal.aborted)],
     ['calls isHeld after the abort', 'waiting', (kv) => checking(kv, (held) => held.isHeld())],
-    ['uses neither its signal nor isHeld', 'completed', (kv) => checking(kv, (held) => held.token)],
-    ['ends within the first half of the stop', 'completed', (kv) => underLock(kv, 2)],
+    ['ends within the timeout', 'completed', (kv) => underLock(kv, 5)],
     ['has ended before the abort', 'completed', (kv) => underLock(kv, 2).then(() => wait(kv, 2_500))],
   ])('in a job, with a function that %s, leaves the job %s at a stop', async (_, state, handler) => {
     await using cluster = await start();
@@ -220,7 +219,7 @@ describe('withLock', () => {
     expect(await jobs.status()).toMatchObject({ completed: 1, waiting: 0 });
   });
 
-  it('in a job may finish in the first half of a stop with releaseAfterMs', async () => {
+  it('in a job may finish within the timeout of a stop with releaseAfterMs', async () => {
     await using cluster = await start();
     const old = cluster.addProcess();
     const jobs = queue(cluster.kv, 'q');
