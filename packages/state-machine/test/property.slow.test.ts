@@ -56,6 +56,9 @@ it('commands do what they do to plain values, whatever failures, queries and res
   await fc.assert(property, { seed: 1, numRuns: rounds(120) });
 });
 
+/** A snapshot also tells which objects are shared. Its last element depends on the member's `initial`. */
+const stored = async (machine) => JSON.parse(await machine.snapshot()).slice(0, -1);
+
 it('a member that restores a snapshot before each command stays equal to one that applies the log', async () => {
   const property = fc.property(steps, async (list) => {
     const applying = machineOf(initial());
@@ -66,8 +69,7 @@ it('a member that restores a snapshot before each command stays equal to one tha
       if (kind === 'apply' || kind === 'restore') {
         expect(show(applying.apply(script))).toBe(show(restoring.apply(script)));
       } else attempt(applying, kind, script);
-      // A snapshot also tells which objects are shared.
-      expect([await applying.snapshot(), applying.digest()]).toEqual([await restoring.snapshot(), restoring.digest()]);
+      expect([await stored(applying), applying.digest()]).toEqual([await stored(restoring), restoring.digest()]);
     }
   });
   await fc.assert(property, { seed: 2, numRuns: rounds(120) });

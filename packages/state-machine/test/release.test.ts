@@ -33,8 +33,11 @@ it('an entry of the release replays to its snapshot and digest, and is encoded t
   const machine = machineOf({});
   machine.apply((state) => void Object.assign(state, command.payload));
   const restored = await machine.restored(stored.snapshot);
-  expect([await machine.snapshot(), machine.digest()]).toEqual([stored.snapshot, stored.digest]);
-  expect([await restored.snapshot(), restored.digest()]).toEqual([stored.snapshot, stored.digest]);
+  // The release skips the element that has been added since.
+  const snapshot = `${stored.snapshot.slice(0, -1)},{"deleted":[]}]`;
+  expect(codec.decode(Buffer.from(snapshot))).toEqual(command.payload);
+  expect([await machine.snapshot(), machine.digest()]).toEqual([snapshot, stored.digest]);
+  expect([await restored.snapshot(), restored.digest()]).toEqual([snapshot, stored.digest]);
 });
 
 it('a snapshot with more than 100 levels opens, has a digest, and can be cut back', async () => {

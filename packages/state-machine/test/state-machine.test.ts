@@ -77,7 +77,7 @@ it('stored bytes and the digest stay as they are', async () => {
   const { stateMachine } = defineStateMachine({ initial: state, commands: {} }).create();
   expect([String(await buffer(stateMachine.snapshot())), stateMachine.digest()]).toMatchInlineSnapshot(`
     [
-      "[{"m":1,"b":5,"u":8},["Map",2,3],["BigInt","1"],["Set",4],["Date","1970-01-01T00:00:00.000Z"],["Buffer",6],[7],"aGk=",["Bytes",9],[10],"AQ=="]",
+      "[{"m":1,"b":5,"u":8},["Map",2,3],["BigInt","1"],["Set",4],["Date","1970-01-01T00:00:00.000Z"],["Buffer",6],[7],"aGk=",["Bytes",9],[10],"AQ==",{"deleted":[]}]",
       2645462944,
     ]
   `);

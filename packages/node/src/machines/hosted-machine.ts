@@ -289,7 +289,14 @@ export class HostedMachine {
     this.#initial = undefined;
     const restore = (chunks: AsyncIterable<Uint8Array>): void | Promise<void> =>
       this.call((machine) => machine.restore(chunks, context));
-    await (this.checks?.restore(snapshot, restore) ?? restore(snapshot));
+    try {
+      await (this.checks?.restore(snapshot, restore) ?? restore(snapshot));
+    } catch (error) {
+      if (!(error instanceof RaftError) || error.code !== 'RAFT_INVALID_CONFIG') throw error;
+      // A definition does not know its own name.
+      const details = { ...error.details, machine: this.name };
+      throw new RaftError(error.code, `machines.${this.name}: ${error.message}`, { details });
+    }
     this.#digest = undefined;
     this.version = context.version;
   }

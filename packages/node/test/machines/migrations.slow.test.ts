@@ -121,7 +121,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
             vi.setSystemTime(Date.now() + 5);
           };
           await cluster.stop(i);
-          await cluster.join(i, user({ initial: { ...initial, entry: null }, version: 2, migrate: { 2: migration } }));
+          await cluster.join(i, user({ version: 2, migrate: { 2: migration } }));
         }
         await sleep(2_000);
         const states = await Promise.all(cluster.all.map(async (i) => (await cluster.at(i).read('all')).value));
@@ -152,35 +152,6 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       expect(terms).toEqual([expect.any(Number), terms[0], terms[0]]);
       expect(Math.max(...runs)).toBe(2);
     }));
-
-  const removing = { version: 2, migrate: { 2: (state) => void delete state.totals } };
-  const adding = {
-    initial: { ...initial, tips: 0 },
-    version: 2,
-    migrate: {
-      2: (state) => {
-        state.tips = 0;
-      },
-    },
-  };
-  it.each([
-    ['is named', {}, { initial: { mail: '', totals: { tax: 0 }, tips: 0 } }, ['state.totals.tax, state.tips']],
-    ['is not named if a migration adds it', {}, adding, []],
-    ['is not named if a migration has removed it', removing, removing, []],
-  ])(
-    'in the startup warnings, a field that is in the initial state but missing from the stored state %s',
-    (_, before, after, named) =>
-      inVirtualTime(async () => {
-        await using cluster = new DeployedCluster(1, form);
-        const logger = recordingLogger();
-        await cluster.join(0, user(before));
-        await sleep(1_000);
-        await cluster.at(0).apply('set', 'ann');
-        await cluster.stop(0);
-        await cluster.join(0, user(after), { logger });
-        expect(logger.warnings.flatMap((text) => /'seats' lacks (.*), which/.exec(text)?.[1] ?? [])).toEqual(named);
-      }),
-  );
 });
 
 it("the migrated state includes a command that was applied after the migration's trial run but before the version change", async () => {
