@@ -485,7 +485,7 @@ importers:
   packages/admin-http:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       '@raft/client-server':
         specifier: workspace:>=0.14.0
@@ -549,7 +549,7 @@ importers:
         specifier: workspace:~
         version: link:../admin-http
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       '@raft/client':
         specifier: workspace:~
@@ -633,7 +633,7 @@ importers:
   packages/client:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       ws:
         specifier: ^8.23.4
@@ -658,7 +658,7 @@ importers:
   packages/client-server:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -787,7 +787,7 @@ importers:
   packages/core:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
     devDependencies:
       fast-check:
@@ -1066,7 +1066,7 @@ importers:
         specifier: workspace:~
         version: link:../admin-http
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       '@raft/client':
         specifier: workspace:~
@@ -1432,7 +1432,7 @@ importers:
   packages/wire:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       '@raft/resilience':
         specifier: workspace:>=0.3.0

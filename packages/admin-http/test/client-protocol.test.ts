@@ -1,7 +1,7 @@
 /** What the node does for each message of the client protocol: roles, options, flow control and limits. */
 
 import { once } from 'node:events';
-import { release14 } from '@raft/base/helpers';
+import { release15 } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -160,7 +160,7 @@ it('the status describes the node, names no leader without a quorum, and follows
     frameSetting: 'admin_api.max_body_size',
     maxCommandBytes: 1_048_576,
     keepsOrder: true,
-    release: release14.number,
+    release: release15.number,
   };
   expect(statuses[0]).toEqual(['status', { ...identity, term: node.term, leader: 'a', index, ...rest }]);
   send(['index', 1]);

@@ -95,4 +95,4 @@ export { within } from './time/with-deadline.js';
 export { lateLoad } from './versions/late-load.js';
 export { checkLibrary } from './versions/library-version.js';
 export { checkNodeVersion } from './versions/node-version.js';
-export { release14 } from './versions/release-number.js';
+export { release14, release15 } from './versions/release-number.js';

@@ -3,7 +3,7 @@ import { isIP, type LookupFunction, type Socket } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { RaftError, type RaftErrorJson } from '@raft/base';
 import { clientProtocol, releaseHeader } from '@raft/base/client-protocol';
-import { agentFor, type Names, proxyFor, release14, soon } from '@raft/base/helpers';
+import { agentFor, type Names, proxyFor, release15, soon } from '@raft/base/helpers';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
@@ -56,7 +56,7 @@ function handshake(url: string, { tls = {}, token, codec }: Settings, lookup: Lo
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
     ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
     headers: {
-      [releaseHeader]: String(release14.number),
+      [releaseHeader]: String(release15.number),
       ...authorizationOf(typeof token === 'function' ? token() : token),
     },
     ...(proxyFor(url) ? { agent: agentFor(url) } : { lookup }),

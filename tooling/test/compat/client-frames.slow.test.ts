@@ -19,7 +19,8 @@ function lasting(message: Message): unknown[] {
   if (type !== 'status') return message;
   const { id, address, port } = first.service?.leaderNode ?? {};
   const service = first.service && { service: { ...first.service, leaderNode: { id, address, port } } };
-  return [type, { ...first, ...service, clusterUuid: expect.any(String), urls: expect.any(Array) }];
+  const varying = { release: expect.any(Number), clusterUuid: expect.any(String), urls: expect.any(Array) };
+  return [type, { ...first, ...service, ...varying }];
 }
 
 describe.each(releasesWith('client-frames.json'))('the client protocol of release %s', (release) => {

@@ -113,7 +113,7 @@ describe.each(releasesWith('local-frames.json'))('a data directory of release %s
     await using sharer = await joinCluster({ dir });
     const written = sharer.kv.set('shared', 'größe ✓');
     const { socket, next } = await vi.waitUntil(() => writer, 20_000);
-    const { profile, ...hello } = recorded('hello');
+    const { profile, release: _, ...hello } = recorded('hello');
     const own = { pid: process.pid, profile: { ...profile, fingerprint: expect.any(String) } };
     const code = { code: { ...hello.code, applicationVersion: new KvStateMachine().version } };
     expect(await next('hello')).toMatchObject({ ...hello, ...own, ...code });

@@ -12,10 +12,7 @@ describe.each(releasesWith('names.json'))('a script written against release %s',
   const released = readPinned(release, 'names.json') as Record<string, string[]>;
 
   test('finds every command, flag, route, configuration key, error code, event and metric', () => {
-    // Of these, a page for users named only `core/extensions`. The changelog says where its helpers are.
-    const gone = ['core/extensions', 'core/internal', 'testing/simulator', 'wire/client'];
-    const removed = release === '0.13.0' ? gone.map((name) => `entryPoints: @raft/${name}`) : [];
-    expect(missingNames(released, current)).toEqual(removed);
+    expect(missingNames(released, current)).toEqual([]);
   });
 
   test.each(Object.keys(current))('would miss a name that is removed from %s', (kind) => {

@@ -1,11 +1,11 @@
-/** What is older than the previous release is refused with the steps. The tests of frames show that 0.13.0 is not. */
+/** What is older than the previous release is refused with the steps. The tests of frames show that 0.14.0 is not. */
 
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect as dialSocket } from 'node:net';
 import { adminServer } from '@raft/admin-http';
 import { clientProtocol, releaseHeader } from '@raft/base/client-protocol';
-import { release14 } from '@raft/base/helpers';
+import { release15 } from '@raft/base/helpers';
 import { run } from '@raft/cli';
 import { connect } from '@raft/client';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
@@ -24,7 +24,7 @@ import { recordingLogger } from '../../vitest/recording-logger.ts';
 
 const steps = expect.stringContaining('Back up, stop all members and clients, upgrade them, and start them');
 const refused = { code: 'RAFT_UNSUPPORTED_VERSION', message: steps };
-const tooOld = release14.number - 2;
+const tooOld = release15.number - 2;
 
 function memberOf(ids: string[], id: string, network = new MemoryNetwork(), options = {}) {
   const peers = ids.map((id, i) => ({ id, address: 'memory', port: i + 1 }));
@@ -45,14 +45,15 @@ async function servedMember() {
 }
 
 test('the release number is not behind the version of the core', () => {
-  expect(release14.number).toBeGreaterThanOrEqual(Number(versionIn(root, 'core').split('.')[1]));
+  expect(release15.number).toBeGreaterThanOrEqual(Number(versionIn(root, 'core').split('.')[1]));
 });
 
 test.each([
   [tooOld, { accepted: false, refusal: { reason: 'version', message: steps } }],
-  [release14.number - 1, { accepted: true }],
-  [release14.number + 5, { accepted: true }],
-])("both ends of a members' handshake judge the release %i alike", (release, result) => {
+  [release15.number - 1, { accepted: true }],
+  [release15.number + 5, { accepted: true }],
+  [undefined, { accepted: true }],
+])("both ends of a members' handshake judge the release %s alike", (release, result) => {
   const hello = { versions: supportedVersions, clusterId: 'c', nodeId: 'a', targetId: 'b' };
   expect(checkHandshake({ ...hello, release }, { clusterId: 'c', nodeId: 'b' })).toMatchObject(result);
   expect(checkReply({ version: 1, clusterId: 'c', nodeId: 'b', refusal: null, release }, hello)).toMatchObject(result);
@@ -60,7 +61,7 @@ test.each([
 
 test.each([
   ['states an old release', { release: tooOld }],
-  ['responds like 0.12.0', { release: undefined, unanswered: undefined }],
+  ['states none, like 0.13.0', { release: undefined }],
 ])('a member that %s is named with the steps, and gets no entries', async (_, fields) => {
   const network = new MemoryNetwork();
   const ids = ['a', 'b', 'c'];

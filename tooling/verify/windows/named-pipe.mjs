@@ -13,7 +13,7 @@ subscribe('tracing:net.server.listen:asyncStart', (message) => {
 const member = await joinCluster({ dir: 'piped', thread: false });
 assert.ok(path.startsWith('\\\\.\\pipe\\raft-'));
 
-const hello = Buffer.from(JSON.stringify({ type: 'hello', visit: 'admin' }));
+const hello = Buffer.from(JSON.stringify({ type: 'hello', release: 14, visit: 'admin' }));
 const client = connect(path).resume();
 await once(client, 'connect');
 client.write(Buffer.concat([Buffer.of(0, 0, 0, 0, hello.length), hello]));

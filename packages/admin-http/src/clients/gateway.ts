@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { ServedNode } from '@raft/base';
 import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/base/client-protocol';
-import { type ByteBudget, release14 } from '@raft/base/helpers';
+import { type ByteBudget, release15 } from '@raft/base/helpers';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import type { WebSocket, WebSocketServer } from 'ws';
@@ -101,7 +101,7 @@ export class ClientGateway {
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', what);
     }
     const release = headers.get(releaseHeader);
-    if (release !== null && release14.isTooOld(Number(release))) throw release14.tooOldError('the client');
+    if (release !== null && release15.isTooOld(Number(release))) throw release15.tooOldError('the client');
     const credentials = credentialsOf(headers, callerOf(message));
     const validUntil = validUntilOf(credentials, message);
     const identities = this.#identities;

@@ -1,4 +1,4 @@
-import { release14 } from '@raft/base/helpers';
+import { release15 } from '@raft/base/helpers';
 import { type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
 import * as z from 'zod';
@@ -36,7 +36,7 @@ export const inspectionRoutes: readonly Route[] = [
         node: { nodeId, clusterId, state, role, term, leader, isLeader },
         stats: isUser ? withoutSize : stats,
         cluster: { ...cluster, ...(warnings && { warnings }) },
-        release: release14.number,
+        release: release15.number,
         maxCommandBytes: node.maxCommandBytes,
       };
     },

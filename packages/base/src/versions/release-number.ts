@@ -27,3 +27,4 @@ function releaseOf(number: number): Release {
 
 /** Each release has its own export, because a package that gets a later base must not claim to be a later release. */
 export const release14: Release = /* @__PURE__ */ releaseOf(14);
+export const release15: Release = /* @__PURE__ */ releaseOf(15);

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
-import { invalidArgument, release14 } from '@raft/base/helpers';
+import { invalidArgument, release15 } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import { prefixIn } from '../released-wording.js';
 
@@ -51,8 +51,8 @@ const finalCodes = ['RAFT_CONNECTION_FAILED', 'RAFT_UNAUTHENTICATED', 'RAFT_FORB
 /** Gets a node's status, and rejects a node whose release is too old. */
 export async function reach(url: string, clientAt: (url: string) => AdminClient): Promise<Reached> {
   const reached = await locate(url, clientAt);
-  const { release, maxCommandBytes, node } = reached.status;
-  if (release14.isTooOld(release, maxCommandBytes === undefined)) throw release14.tooOldError(`member ${node.nodeId}`);
+  const { release, node } = reached.status;
+  if (release15.isTooOld(release)) throw release15.tooOldError(`member ${node.nodeId}`);
   return reached;
 }
 

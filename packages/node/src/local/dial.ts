@@ -1,5 +1,5 @@
 import type { MessagePort } from 'node:worker_threads';
-import { realNow, release14 } from '@raft/base/helpers';
+import { realNow, release15 } from '@raft/base/helpers';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
 import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';
@@ -54,7 +54,7 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     framed.notify({
       ...hello,
       type: 'hello',
-      release: release14.number,
+      release: release15.number,
       wasServed,
       canTakeOver: own.prepare !== undefined,
     });

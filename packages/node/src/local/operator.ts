@@ -1,7 +1,7 @@
 /** Connections for the CLI, which uses a directory's member but never runs it. */
 
 import type { Socket } from 'node:net';
-import { release14 } from '@raft/base/helpers';
+import { release15 } from '@raft/base/helpers';
 import { type Client, localClient } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
 import { readRecord } from '../directory/record.js';
@@ -31,7 +31,7 @@ export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
       clearTimeout(timer);
       resolve(socket.removeAllListeners('data'));
     };
-    framed.notify({ ...hello, type: 'hello', release: release14.number, canTakeOver: false, visit: 'admin' });
+    framed.notify({ ...hello, type: 'hello', release: release15.number, canTakeOver: false, visit: 'admin' });
   });
 }
 

@@ -1,11 +1,10 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import type { MessagePort } from 'node:worker_threads';
-import { release14 } from '@raft/base/helpers';
+import { release15 } from '@raft/base/helpers';
 import { ClientServer } from '@raft/client-server';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError } from '@raft/core';
-import { leastVersion } from '@raft/kv/internal';
 import { conflictWithRunning, servesMore } from '../directory/conflicts.js';
 import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';
@@ -124,8 +123,7 @@ export class LocalServer {
     });
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
-      if (release14.isTooOld(hello.release, predates0130(hello)))
-        return framed.reject(release14.tooOldError('this process'));
+      if (release15.isTooOld(hello.release)) return framed.reject(release15.tooOldError('this process'));
       if (hello.visit === 'admin') return void this.#admin.accept(framed);
       if (hello.visit === 'map') return this.#whenOpen(socket, () => void this.#serve(framed, hello));
       const problem = mismatchOf(this.#plan, hello) ?? this.#conflictWith(hello);
@@ -178,12 +176,6 @@ async function isWilling(sharer: FramedSocket, signal: AbortSignal): Promise<boo
   const gone = once(sharer.socket, 'close', { signal }).catch(() => {});
   sharer.notify({ type: 'prepare' });
   return (await Promise.race([answer, gone])) === true;
-}
-
-/** Only the code that a process could take the member over with tells that, and only up to release 0.6.0. */
-function predates0130({ canTakeOver, code, hasStateMachine }: Hello): boolean {
-  if (!canTakeOver || code === null) return false;
-  return code === undefined || (!hasStateMachine && code.applicationVersion < leastVersion);
 }
 
 function mismatchOf({ hello: own }: MemberPlan, other: Hello): string | null {

@@ -223,7 +223,7 @@ it('keeps its listeners when the member moves to this process', async () => {
   await expect.poll(() => heard).toContain('snapshot.completed');
 });
 
-it('a process does not share a directory whose member is older than 0.13.0, and says how to upgrade', async () => {
+it('a process does not share a directory whose member is older than 0.14.0, and says how to upgrade', async () => {
   const dir = newFolder();
   const status = {
     nodeId: 'a',

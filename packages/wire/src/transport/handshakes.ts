@@ -1,4 +1,4 @@
-import { type Lane, release14 } from '@raft/base/helpers';
+import { type Lane, release15 } from '@raft/base/helpers';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
 import { supportedVersions } from '../handshake/handshake.js';
@@ -33,7 +33,7 @@ export function helloTo(targetId: string, purpose: Purpose, environment: Environ
   const { context, session } = environment;
   return {
     versions: supportedVersions,
-    release: release14.number,
+    release: release15.number,
     features: [...features, ...environment.secrets.features],
     ...context.identity,
     ...environment.advertised(),
@@ -50,7 +50,7 @@ export function replyWith(handshakeResult: HandshakeResult, environment: Environ
   const { context, session } = environment;
   return {
     version: handshakeResult.accepted ? handshakeResult.version : 0,
-    release: release14.number,
+    release: release15.number,
     features: isKeyed(environment.settings) ? [...features, keyedFeature] : features,
     ...context.identity,
     session,

@@ -39,14 +39,9 @@ function rolling(...rolls) {
 /** The release or the secret changes, and a majority serves throughout. @type {Record<string, import('./index.mjs').Situation>} */
 export const secrets = {
   'first-secret': rolling(
-    { name: 'the last release, without a secret', isOld: true, security: {} },
+    { name: 'the last release, without a secret', isOld: true, security: { allow_unauthenticated: true } },
     { name: 'a secret and the exception', security: { cluster_secret: first, allow_unauthenticated: true } },
     { name: 'the secret alone', security: { cluster_secret: first } },
-  ),
-  'short-secret': rolling(
-    { name: 'the last release, with a short secret', isOld: true, security: { cluster_secret: 'short' } },
-    { name: 'both secrets', security: { cluster_secret: first, previous_cluster_secrets: ['short'] } },
-    { name: 'the new secret alone', security: { cluster_secret: first } },
   ),
   'changed-secret': rolling(
     { name: 'the old secret', security: { cluster_secret: first } },
