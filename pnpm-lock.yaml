@@ -1232,7 +1232,7 @@ importers:
   packages/state-machine:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       '@standard-schema/spec':
         specifier: ^1.1.0

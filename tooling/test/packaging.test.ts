@@ -213,7 +213,11 @@ describe('a release', () => {
 
   // For each format, the minor version that introduces it. A new format needs a new entry, and a `minor` changeset.
   test.each([
-    ['@raft/kv', new KvStateMachine().version, { 4: '0.3', 5: '0.4', 6: '0.5', 7: '0.6', 8: '0.7', 9: '0.14' }],
+    [
+      '@raft/kv',
+      new KvStateMachine().version,
+      { 4: '0.3', 5: '0.4', 6: '0.5', 7: '0.6', 8: '0.7', 9: '0.14', 10: '0.15' },
+    ],
     ['@raft/core', Math.max(...Object.values(FeatureLevel)), { 4: '0.2', 5: '0.5' }],
   ])('of a patch of %s brings no new format', async (name, format, introduced) => {
     const planned = (await getReleasePlan(root)).releases.find((release) => release.name === name);

@@ -27,6 +27,13 @@ export { stoppedDuringStart } from './contracts/errors.js';
 export type { Gate } from './contracts/gate.js';
 export { guardCallback } from './contracts/guard-callback.js';
 export { toLogger } from './contracts/logger.js';
+export {
+  type BeginMapWrites,
+  type EffectHooks,
+  type MapWrites,
+  machineRejections,
+  type TimerFailure,
+} from './contracts/machine-effects.js';
 export type {
   CallName,
   ClockContext,

@@ -53,6 +53,9 @@ export const metrics = {
   log_entries: gauge('Entries of the log on this node.'),
   operations_total: counter('Commands that the state machine has applied, without the replay after a start.'),
   operations_failed_total: counter('Commands that the state machine has rejected, without the replay after a start.'),
+  timers_failed_total: counter(
+    "Runs of a definition's timers whose command was rejected, without the replay after a start.",
+  ),
   operation_duration_seconds: timed('Latency of apply; one sample per batch, for its slowest command.'),
   leader_elections_total: counter('Elections that this node has won.'),
   leader_election_duration_seconds: timed('Time from the election timeout to the end of the election.'),

@@ -60,6 +60,7 @@ const readings = {
   log_entries: (_, { logEntries }) => one(logEntries),
   operations_total: applied,
   operations_failed_total: rejected,
+  timers_failed_total: (_, { failedTimers = 0 }) => one(failedTimers),
   leader_elections_total: (_, { leaderElections }) => one(leaderElections),
   snapshots_total: (_, { snapshotsTotal }) => one(snapshotsTotal),
   snapshot_bytes: ({ latestSnapshot }) => one(latestSnapshot?.size ?? null),

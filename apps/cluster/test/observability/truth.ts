@@ -66,6 +66,7 @@ export function truthOf({ status, checks, snapshotBytes, done }: NodeTruth): Rec
     log_entries: [exactly(stats.lastLogIndex - stats.firstLogIndex + 1)],
     operations_total: [exactly(stats.appliedOps - (stats.replayedOps ?? 0))],
     operations_failed_total: [exactly(stats.failedOps - (stats.replayedFailedOps ?? 0))],
+    timers_failed_total: [exactly(0)],
     operation_duration_seconds: [exactly(calls)],
     leader_elections_total: [exactly(stats.leaderElections)],
     // Also those that ended because another node had won: each in a term of its own.

@@ -300,6 +300,8 @@ export interface Stats {
    */
   readonly replayedOps?: number;
   readonly replayedFailedOps?: number;
+  /** How often the command of a definition's timer was rejected since the start, without the replay. Absent if never. */
+  readonly failedTimers?: number;
   /** Commands applied on this node per second, over the last `statsPeriodMs`. */
   readonly operationsPerSecond: number;
   /** The fraction of the last minute's commands that were rejected, 0 to 1. */

@@ -9,6 +9,8 @@ import type { KvTxn } from '../txn-types.js';
  * properties. Properties that are `undefined` are left out. Throws, with the path, for a part that a reader would not
  * get back.
  *
+ * It also converts the steps of logged commands, so its result for the values of a definition must never change.
+ *
  * @internal
  */
 export function plainValue<V>(value: V, path: string): V {
@@ -157,5 +159,16 @@ function notJson(path: string, what: string, next: string): RaftError {
 }
 
 function rejected(path: string, problem: string): RaftError {
-  return new RaftError('RAFT_INVALID_COMMAND', `the command was not proposed: ${problem}`, { details: { path } });
+  const error = new RaftError('RAFT_INVALID_COMMAND', `the command was not proposed: ${problem}`, {
+    details: { path },
+  });
+  problems.set(error, problem);
+  return error;
+}
+
+const problems = new WeakMap<object, string>();
+
+/** For an error of `plainValue`, what is wrong with the value. */
+export function plainValueProblemOf(error: unknown): string | undefined {
+  return problems.get(Object(error));
 }

@@ -112,6 +112,8 @@ export interface Program<Leaf = Read | Write> {
   readonly checksPutsFirst?: boolean;
   /** Called with the pairs of each outcome. Throws if the result has become too large for the protocol. */
   readonly checkResult?: (pairs: readonly Pair[], step: Read | Write) => void;
+  /** Called once the quota has admitted the changes. If it throws, they are rolled back. */
+  readonly beforeCommit?: (outcome: Outcome) => void;
 }
 
 /** The result of a step. Fields that do not apply to the step are empty. */

@@ -28,6 +28,20 @@ export function applyNative(map: MapState, command: NativeCommand, moment: Momen
   }
 }
 
+/** Like `applyNative`, for a transaction whose results nobody reads. `beforeCommit` learns whether its conditions hold. */
+export function applyWrites(
+  map: MapState,
+  txn: TxnCommand,
+  moment: Moment,
+  beforeCommit: (isMet: boolean) => void,
+): void {
+  try {
+    map.run({ root: compileTxn(txn, map, undefined), beforeCommit: ({ held }) => beforeCommit(held) }, moment);
+  } catch (error) {
+    throw rejectionOf(error);
+  }
+}
+
 function resultOf(map: MapState, command: NativeCommand, moment: Moment): NativeResult {
   switch (command.type) {
     case 'set':

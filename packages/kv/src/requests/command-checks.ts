@@ -139,7 +139,7 @@ function listProblem(name: string, list: unknown, problemOf: (item: Fields) => P
   return undefined;
 }
 
-function conditionProblem(condition: Fields): Problem {
+export function conditionProblem(condition: Fields): Problem {
   const { key, op } = condition;
   const having = (...known: readonly string[]): Problem => unknownFieldProblem('this condition', condition, known);
   if (condition.queue !== undefined) return deliveryConditionProblem(condition);
@@ -167,7 +167,7 @@ function conditionProblem(condition: Fields): Problem {
   return having('key', 'value', 'op', 'encoding') ?? keyProblem(key) ?? wireValueProblem(condition);
 }
 
-function operationProblem(operation: Fields): Problem {
+export function operationProblem(operation: Fields): Problem {
   const { key, prefix, start, end } = operation;
   const type = operation.type as WireOperation['type'];
   switch (type) {

@@ -9,7 +9,7 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
-import { sendHeldWrites } from '@raft/kv/internal';
+import { errorOfMachineWrites, sendHeldWrites } from '@raft/kv/internal';
 import { codecsOf, type MachineCall, type MachineResult, type Packed, pack, unpack } from './messages.js';
 import { type AskCluster, explained } from './not-deployed.js';
 import { codecOf, isDefinition, type LoadedMachine, type MachineSource, type Machines } from './source.js';
@@ -67,7 +67,9 @@ export function machineNode(node: MachineNode, name: string, loaded: LoadedMachi
   const { commands, values } = codecsOf(codecOf(loaded));
   const callOf = (data: Packed): MachineCall => ({ type: 'machine', name, data });
   const fail = async (error: unknown, kind: 'command' | 'query' = 'command'): Promise<never> => {
-    throw await explained(error instanceof RaftError ? withJsonReason(error) : error, kind, name, ask);
+    throw errorOfMachineWrites(
+      await explained(error instanceof RaftError ? withJsonReason(error) : error, kind, name, ask),
+    );
   };
   // Convert a query's error as a server would. A test cluster has no server between this client and its node.
   const failQuery = (options?: { readonly signal?: AbortSignal }) => (error: unknown) =>

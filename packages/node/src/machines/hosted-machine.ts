@@ -104,6 +104,7 @@ export class HostedMachine {
    */
   get isLazy(): boolean {
     const { machine } = this;
+    if (machine.raftHooks?.wakesOnlyAfterCommands === true) return true;
     return !isMethod(machine.nextWakeTime) || (this.supported === 1 && this.#initialWakeTime() === undefined);
   }
 

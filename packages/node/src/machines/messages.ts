@@ -1,6 +1,6 @@
 /** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
 
-import { encodeExactly } from '@raft/base/helpers';
+import { encodeExactly, machineRejections } from '@raft/base/helpers';
 import { type Codec, jsonCodec, RaftError } from '@raft/core';
 
 export interface MachineCall {
@@ -16,7 +16,7 @@ export type Packed = string | null;
 export type MachineResult = { readonly data: Packed } | { readonly problem: string };
 
 /** The reason of a rejection that the client reports as `RAFT_UNSUPPORTED_VERSION`. */
-export const notDeployed = 'MACHINE_NOT_DEPLOYED';
+export const { notDeployed } = machineRejections;
 
 export const isMachineCall = (call: unknown): call is MachineCall =>
   (call as Partial<MachineCall> | null)?.type === 'machine';

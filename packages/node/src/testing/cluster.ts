@@ -66,7 +66,10 @@ export async function createTestCluster(options?: TestClusterOptions & Machines<
   const time = new VirtualTime(start, handlerWaitMs ?? defaultHandlerWaitMs);
   const loaded = await mapMachines(options ?? {}, loadMachine);
   const { stateMachine, machines } = await mapMachines(loaded, instantiate);
-  const machine = new EagerWakes({ ...machines, ...(stateMachine && { stateMachine }) });
+  const machine = new EagerWakes(
+    { ...machines, ...(stateMachine && { stateMachine }) },
+    stateMachine && 'stateMachine',
+  );
   const member = await startMember(time, machine);
   const renewals = new Renewals(member, machine.map);
   time.setWall(start);

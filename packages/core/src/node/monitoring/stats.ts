@@ -15,6 +15,7 @@ interface AnyRuntime extends Described {
     readonly rejectedCommands: number;
     readonly replayedCommands: number;
     readonly replayedRejections: number;
+    readonly timerFailures: { readonly total: number };
   };
 }
 
@@ -79,10 +80,12 @@ function consensusStats(runtime: AnyRuntime | null) {
 
 function operationStats(runtime: AnyRuntime | null) {
   const { replayedCommands = 0, replayedRejections = 0 } = runtime?.runner ?? {};
+  const failedTimers = runtime?.runner.timerFailures.total ?? 0;
   return {
     appliedOps: runtime?.runner.appliedCommands ?? 0,
     failedOps: runtime?.runner.rejectedCommands ?? 0,
     ...(replayedCommands > 0 && { replayedOps: replayedCommands, replayedFailedOps: replayedRejections }),
+    ...(failedTimers > 0 && { failedTimers }),
     operationsPerSecond: runtime?.nodeMonitor.operationsPerSecond ?? 0,
     errorRate: runtime?.nodeMonitor.errorRate ?? 0,
     sessions: runtime?.sessions.size ?? 0,
