@@ -81,6 +81,44 @@ export function testClusterSecret(make) {
     return reason;
   }
 
+  describe('whatever TLS the processes have as their default', () => {
+    /** Starts a member under one set of defaults, and dials it under the other. */
+    async function connects(ofAcceptor, ofDialler, optionsOf) {
+      const names = Object.keys({ ...ofAcceptor, ...ofDialler });
+      const original = Object.fromEntries(names.map((name) => [name, nodeTls[name]]));
+      onTestFinished(() => void Object.assign(nodeTls, original));
+      Object.assign(nodeTls, ofAcceptor);
+      const b = await start('b', optionsOf('b'));
+      Object.assign(nodeTls, original, ofDialler);
+      const a = await start('a', optionsOf('a'));
+      a.knows(b);
+      a.transport.send('b', confidential);
+      await b.receives(1);
+      expect(a.reachability.filter(({ reachable }) => !reachable)).toEqual([]);
+    }
+
+    const [upTo12, from13] = [{ DEFAULT_MAX_VERSION: 'TLSv1.2' }, { DEFAULT_MIN_VERSION: 'TLSv1.3' }];
+    const versions = [
+      [upTo12, upTo12],
+      [upTo12, from13],
+      [from13, upTo12],
+      [{ DEFAULT_MIN_VERSION: 'TLSv1', DEFAULT_MAX_VERSION: 'TLSv1.1' }, {}],
+    ];
+
+    it.each([
+      ...versions,
+      [{ DEFAULT_CIPHERS: 'AES256-SHA' }, { DEFAULT_CIPHERS: 'TLS_AES_256_GCM_SHA384' }],
+      [{ DEFAULT_ECDH_CURVE: 'secp384r1' }, { DEFAULT_ECDH_CURVE: 'X25519' }],
+    ])('members with a secret connect: %j and %j', async (ofAcceptor, ofDialler) => {
+      await connects(ofAcceptor, ofDialler, () => ({ clusterSecret: after }));
+    });
+
+    it.each(versions)('members with certificates connect: %j and %j', async (ofAcceptor, ofDialler) => {
+      const { trusted } = await certificates();
+      await connects(ofAcceptor, ofDialler, (id) => ({ tls: { credentials: trusted[id] } }));
+    });
+  });
+
   describe('beyond loopback', () => {
     const credentials = { cert: 'cert', key: 'key', ca: 'ca' };
 

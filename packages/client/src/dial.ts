@@ -54,7 +54,8 @@ function handshake(url: string, { tls = {}, token, codec }: Settings, lookup: Lo
   const { ca, cert, key, ...others } = 'current' in tls ? tls.current : tls;
   const servername = 'servername' in others ? expecting(others.servername) : {};
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
-    ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
+    // The process's default for `maxVersion` may be below what the member accepts.
+    ...(url.startsWith('https:') && { ca, cert, key, maxVersion: 'TLSv1.3', ...servername }),
     headers: {
       [releaseHeader]: String(release15.number),
       ...authorizationOf(typeof token === 'function' ? token() : token),

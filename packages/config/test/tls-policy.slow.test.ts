@@ -1,6 +1,8 @@
+import tls from 'node:tls';
+import { connect } from '@raft/client';
 import { loadConfig } from '@raft/config';
 import { etcdServer } from '@raft/etcd-api';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { laxPortsWarning } from '../src/node/tls-policy.js';
 import { pemsIn, securedMember, servedAt } from './support/secured-member.js';
@@ -39,6 +41,20 @@ it.each([
     await node.reload();
   }
   expect(logged('warn').filter((line) => line.includes('TLS policy'))).toHaveLength('security' in settings ? 1 : 0);
+});
+
+it('ports that need TLS 1.3 serve their clients in a process whose default ends at 1.2', async () => {
+  const { DEFAULT_MAX_VERSION } = tls;
+  onTestFinished(() => void Object.assign(tls, { DEFAULT_MAX_VERSION }));
+  tls.DEFAULT_MAX_VERSION = 'TLSv1.2';
+  const token = 'a-token-of-sufficient-length';
+  const admin_api = { tokens: [{ token, role: 'admin' }] };
+  const { ports } = await securedMember(pems, { security: only13, admin: only13, etcd: only13, admin_api });
+  for (const port of Object.values(ports)) {
+    expect(await servedAt(port, { ...pems, maxVersion: 'TLSv1.3' })).not.toBeNull();
+  }
+  await using remote = await connect({ endpoints: `https://127.0.0.1:${ports.admin}`, tls: { ca: pems.ca }, token });
+  expect((await remote.read({ type: 'get', key: 'a' })).value).toBeNull();
 });
 
 it.each([

@@ -11,9 +11,11 @@ const idleMs = 4_000;
  */
 export function agentPool(options: AgentOptions = {}): (url: URL) => Agent {
   const agents = new Map<string, Agent>();
+  // The process's default for `maxVersion` may be below what a member accepts.
+  const settings: AgentOptions = { keepAlive: true, timeout: idleMs, maxVersion: 'TLSv1.3', ...options };
   return ({ href, protocol }) => {
     const route = `${protocol}${proxyFor(href) ?? ''}`;
-    if (!agents.has(route)) agents.set(route, agentFor(href, { keepAlive: true, timeout: idleMs, ...options }));
+    if (!agents.has(route)) agents.set(route, agentFor(href, settings));
     return agents.get(route)!;
   };
 }

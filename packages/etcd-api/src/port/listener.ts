@@ -85,7 +85,9 @@ export class Listener {
     if (tls === undefined) return createServer(this.#accept);
     const context = () => {
       const { cert, key, ca } = currentOf(tls);
-      return { cert, key, ...this.#settings.tlsPolicy, ...(ca !== undefined && { ca, secureOptions }) };
+      // The process's default for `maxVersion` may be below `minVersion`, or below that of a client.
+      const policy = { ...this.#settings.tlsPolicy, maxVersion: 'TLSv1.3' } as const;
+      return { cert, key, ...policy, ...(ca !== undefined && { ca, secureOptions }) };
     };
     const requestCert = context().ca !== undefined;
     const options = { ...context(), requestCert, handshakeTimeout: 10_000, ALPNProtocols: ['h2', 'http/1.1'] };

@@ -18,8 +18,16 @@ export interface ClusterKey {
   readonly psk: Buffer;
 }
 
-/** Node's pre-shared keys work only with SHA-256. */
-const policy = { minVersion: 'TLSv1.3', ciphers: 'TLS_AES_128_GCM_SHA256' } as const;
+/**
+ * Leaves nothing to the defaults of the process, which an application may have narrowed for the servers that it calls.
+ * Node's pre-shared keys work only with SHA-256.
+ */
+const policy = {
+  minVersion: 'TLSv1.3',
+  maxVersion: 'TLSv1.3',
+  ciphers: 'TLS_AES_128_GCM_SHA256',
+  ecdhCurve: 'auto',
+} as const;
 
 /** The current secret first, then the previous ones. Empty without a secret. */
 export function keysOf({ clusterSecret, previousClusterSecrets }: KeySettings): readonly ClusterKey[] {

@@ -34,6 +34,8 @@ export function secureContextOptions(tls: TlsOptions): SecureContextOptions {
     cert,
     key,
     minVersion,
+    // The default of the process may be below `minVersion`, or below that of a peer.
+    maxVersion: 'TLSv1.3',
     ...(ca !== undefined && { ca }),
     ...(ciphers !== undefined && { ciphers }),
   };
