@@ -32,7 +32,9 @@ const admin = adminServer(node, { host, port: port + 200, metrics: observability
 
 await node.start();
 await admin.start();
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void node.stop());
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void node.stop());
+// npm repeats a Ctrl-C at once. Only a later one kills.
+process.once('SIGINT', () => setTimeout(() => process.removeAllListeners('SIGINT'), 1_000).unref());
 process.stdout.write(`${nodeId} serves ${admin.url}\n`);
 
 // Throws if the node fails, so the process prints the reason and exits with code 1.

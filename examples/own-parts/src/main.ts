@@ -13,7 +13,9 @@ async function serve(folder: string, id: string, port: string, adminPort: string
   const secret = process.env.CLUSTER_SECRET;
   if (!secret) throw new Error('set CLUSTER_SECRET to the same random text for all members');
   const { stop } = await startMember({ folder, id, port: Number(port) }, Number(adminPort), secret);
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop());
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop());
+  // npm repeats a Ctrl-C at once. Only a later one kills.
+  process.once('SIGINT', () => setTimeout(() => process.removeAllListeners('SIGINT'), 1_000).unref());
   return `${id} serves ${host}:${adminPort}`;
 }
 

@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import { addAbortSignal } from 'node:stream';
 import type { Io } from './io.js';
 import { standardOutput } from './output/standard-output.js';
+import { abortAtStopSignal, stopSignals } from './stop-signals.js';
 import { cliVersion } from './version.js';
 
 const args = process.argv.slice(2);
@@ -16,7 +17,6 @@ const hold = (): void => {
 };
 process.on('SIGHUP', hold);
 // The kernel drops a signal for which process 1, as in a container, has no handler. Any other process would end here.
-const stopSignals = ['SIGINT', 'SIGTERM'] as const;
 const exitEarly = (signal: NodeJS.Signals): void => process.exit(128 + constants.signals[signal]);
 if (process.pid === 1) for (const signal of stopSignals) process.on(signal, exitEarly);
 // The version needs nothing of the program.
@@ -30,8 +30,8 @@ setImmediate(() =>
   }),
 );
 
-const stop = new AbortController();
-for (const signal of stopSignals) process.once(signal, () => stop.abort()).off(signal, exitEarly);
+const interrupted = abortAtStopSignal();
+for (const signal of stopSignals) process.off(signal, exitEarly);
 const { out, outBytes, sync } = standardOutput();
 // A log that cannot be written must not stop a node.
 process.stderr.on('error', () => {});
@@ -39,7 +39,7 @@ process.stderr.on('error', () => {});
 process.exitCode = await run({
   out,
   outBytes,
-  input: () => addAbortSignal(stop.signal, process.stdin),
+  input: () => addAbortSignal(interrupted, process.stdin),
   isInputRedirected: () => !fstatSync(0, { bigint: true }).isCharacterDevice(),
   note: (text) => void process.stderr.write(text),
   progress: (line) => {
@@ -47,13 +47,13 @@ process.exitCode = await run({
   },
   isTerminal: process.stdout.isTTY === true,
   env: process.env,
-  signal: stop.signal,
+  signal: interrupted,
   async ask(question) {
     if (process.stdin.isTTY !== true) throw new Error('stdin is not a terminal');
     const { createInterface } = await import('node:readline/promises');
     const terminal = createInterface({ input: process.stdin, output: process.stderr });
     try {
-      return await terminal.question(question, { signal: stop.signal });
+      return await terminal.question(question, { signal: interrupted });
     } finally {
       terminal.close();
     }

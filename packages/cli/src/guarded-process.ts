@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Terminal } from './output/terminal.js';
 import { isGroupAlive } from './process-group.js';
+import { repeatMs, stopSignals } from './stop-signals.js';
 
 export interface Guard {
   /** Variables for the command, in addition to those of this process. */
@@ -25,7 +26,7 @@ const pollMs = 50;
 const hasGroups = process.platform !== 'win32';
 const forwarded: readonly NodeJS.Signals[] = hasGroups
   ? ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH']
-  : ['SIGINT', 'SIGTERM'];
+  : stopSignals;
 
 /**
  * Runs a command on this process's standard streams, and resolves when it has ended. It gets a
@@ -37,13 +38,21 @@ export function runGuarded([file = '', ...args]: readonly string[], io: Terminal
   let isInterrupted = false;
   let timer: NodeJS.Timeout | undefined;
   const send = (signal: NodeJS.Signals): void => {
-    isSignalled ||= signal === 'SIGINT' || signal === 'SIGTERM';
+    isSignalled ||= stopSignals.includes(signal);
     isInterrupted ||= isSignalled || signal === 'SIGHUP' || signal === 'SIGQUIT';
     try {
       if (child.pid !== undefined) process.kill(hasGroups ? -child.pid : child.pid, signal);
     } catch {
       // The group has ended.
     }
+  };
+  // Many programs give up their graceful stop at a second signal.
+  const forwardedAt = new Map<NodeJS.Signals, number>();
+  const forward = (signal: NodeJS.Signals): void => {
+    const now = performance.now();
+    if (now - (forwardedAt.get(signal) ?? Number.NEGATIVE_INFINITY) < repeatMs) return;
+    if (stopSignals.includes(signal)) forwardedAt.set(signal, now);
+    send(signal);
   };
   const end = (): void => {
     send('SIGTERM');
@@ -61,7 +70,7 @@ export function runGuarded([file = '', ...args]: readonly string[], io: Terminal
     while (hasSurvivors() && performance.now() < deadline) await delay(pollMs);
     return { code, hasSurvivors: hasSurvivors() };
   };
-  for (const name of forwarded) process.on(name, send);
+  for (const name of forwarded) process.on(name, forward);
   if (hasGroups) process.on('SIGTSTP', ignore);
   guard.signal.addEventListener('abort', end);
   io.signal.addEventListener('abort', interrupt);
@@ -76,7 +85,7 @@ export function runGuarded([file = '', ...args]: readonly string[], io: Terminal
     .finally(() => {
       if (guard.signal.aborted) send('SIGKILL');
       clearTimeout(timer);
-      for (const name of forwarded) process.off(name, send);
+      for (const name of forwarded) process.off(name, forward);
       process.off('SIGTSTP', ignore);
       guard.signal.removeEventListener('abort', end);
       io.signal.removeEventListener('abort', interrupt);

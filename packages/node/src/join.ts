@@ -56,7 +56,9 @@ export interface JoinedStateMachine<C = unknown, R = unknown, Q = unknown, A = u
  *   dir: 'data',
  *   secret: process.env.CLUSTER_SECRET,
  * });
- * for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop());
+ * for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop());
+ * // npm repeats a Ctrl-C at once. Only a later one kills.
+ * process.once('SIGINT', () => setTimeout(() => process.removeAllListeners('SIGINT'), 1_000).unref());
  * await kv.set('greeting', 'hello');
  * ```
  */

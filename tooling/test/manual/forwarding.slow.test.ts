@@ -18,7 +18,7 @@ const { code } = blocksIn('ts').find(
 /** The handler that the manual's recipe installs for SIGTERM. */
 function shutDownOf(cluster, server) {
   const handlers = {};
-  const process = { once: (signal, handler) => Object.assign(handlers, { [signal]: handler }) };
+  const process = { on: (signal, handler) => Object.assign(handlers, { [signal]: handler }), once() {} };
   new Function('cluster', 'server', 'sleep', 'process', code.replace(/^import .*/gm, ''))(
     cluster,
     server,

@@ -101,7 +101,7 @@ export class OptionRules {
   }
 
   /**
-   * Like `check`, for a method that ends something and is often a listener, as in `process.once('SIGTERM', stop)`. It
+   * Like `check`, for a method that ends something and is often a listener, as in `process.on('SIGTERM', stop)`. It
    * must work whatever an event passes, so only a plain object counts as options.
    */
   ofListener<T extends object>(options: T | undefined): T | undefined {
