@@ -30,6 +30,6 @@ The stores and the registry are in ${folder}. Ctrl-C stops everything.`);
 try {
   await Promise.race([run(), interrupted]);
 } finally {
-  await Promise.all(members.map((member) => member.kill()));
+  await Promise.all(members.map((member) => member.kill('SIGTERM')));
   rmSync(folder, { recursive: true });
 }

@@ -19,8 +19,8 @@ const members = ['a', 'b', 'c'].map((id, i) => {
     },
   );
 });
-const killAll = () => Promise.all(members.map((member) => member.kill()));
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void killAll());
+const stopAll = () => Promise.all(members.map((member) => member.kill('SIGTERM')));
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void stopAll());
 
 try {
   for (const member of members) console.log((await member.prints(/.* serves .*/, 180_000))[0]);
@@ -33,6 +33,6 @@ Read at c:     curl '${c}/product?sku=tea'
 Ctrl-C stops everything.`);
   for (const member of members) await member.exited;
 } finally {
-  await killAll();
+  await stopAll();
   await rm(folder, { recursive: true });
 }
