@@ -13,9 +13,9 @@ export interface CommandAttempt extends Pick<SessionRequest, 'id' | 'sequence'> 
 /** Returns the client's result, or throws its error. Every retry gets the same cached response, including index and term. */
 export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAttempt, codec: Codec<R>): ApplyResult<R> {
   if (decision.type !== 'done') throw refusalOf(decision.type, attempt);
-  if (decision.error !== undefined) throw decision.error;
-  if (decision.loss !== undefined) throw changedResult(decision.outcome, decision.loss, attempt);
-  return resultOf(decision.outcome, attempt, codec);
+  const { outcome } = decision;
+  if (outcome.loss !== undefined) throw changedResult(outcome, outcome.loss, attempt);
+  return resultOf(outcome, attempt, codec);
 }
 
 function changedResult({ index }: Outcome, loss: ResultLoss, { id, sequence }: CommandAttempt): RaftError {

@@ -1,6 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { RaftError } from '@raft/base';
-import { openingNumbers, type ResultLoss } from '@raft/base/helpers';
+import { openingNumbers } from '@raft/base/helpers';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
 import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';
@@ -22,8 +21,7 @@ import { Tombstones } from './tombstones.js';
  */
 export type DeduplicationResult =
   | { readonly type: 'opened'; readonly next: number }
-  // Only the attempt that applies the command has `loss` or `error`. They are no part of the cached response, which is replicated state.
-  | { readonly type: 'done'; readonly outcome: Outcome; readonly loss?: ResultLoss; readonly error?: RaftError }
+  | { readonly type: 'done'; readonly outcome: Outcome }
   | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'overtaken' | 'full' };
 
 /**
@@ -148,7 +146,8 @@ export class SessionTable {
     const session = this.sessions.get(id);
     const outcome = session?.outcomes.get(sequence);
     if (session === undefined || outcome === undefined) return;
-    session.outcomes.set(sequence, { ...outcome, kind, data: '' });
+    const { index, term, holder, fingerprint } = outcome;
+    session.outcomes.set(sequence, { index, term, holder, fingerprint, kind, data: '' });
     session.responseBytes -= lengthOf(outcome);
     this.responseBytes -= lengthOf(outcome);
   }

@@ -1,3 +1,5 @@
+import type { ResultLoss } from '@raft/base/helpers';
+
 /** The cached response to a command, kept until the client acknowledges it. */
 export interface Outcome {
   /** The entry that applied the command. */
@@ -18,6 +20,8 @@ export interface Outcome {
   readonly kind: 'value' | 'nothing' | 'rejected' | 'unwritable' | 'lost';
   /** Bytes as Latin-1 text: compact, and no slice of a larger buffer that it would keep alive. */
   readonly data: string;
+  /** The part of the result that `data` lacks or has changed. The caller then gets an error, and so does a retry. */
+  readonly loss?: ResultLoss;
 }
 
 /**
@@ -31,7 +35,7 @@ const lengths = new WeakMap<Outcome, number>();
 
 export const lengthOf = (outcome: Outcome): number => lengths.get(outcome) ?? outcome.data.length;
 
-function offHeap({ index, term, holder, fingerprint, kind }: Outcome, bytes: Buffer): Outcome {
+function offHeap({ index, term, holder, fingerprint, kind, loss }: Outcome, bytes: Buffer): Outcome {
   const outcome = {
     index,
     term,
@@ -41,6 +45,7 @@ function offHeap({ index, term, holder, fingerprint, kind }: Outcome, bytes: Buf
     get data() {
       return bytes.toString('latin1');
     },
+    ...(loss && { loss }),
   };
   lengths.set(outcome, bytes.length);
   return outcome;

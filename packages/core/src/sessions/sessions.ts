@@ -97,14 +97,7 @@ export class Sessions<R> {
     const outcome = this.outcomeOf(position, result);
     this.table.record(request, outcome);
     this.journal?.add(outcome);
-    if (result instanceof Rejection) {
-      const error = withJsonReason(result.error);
-      return error === result.error ? { type: 'done', outcome } : { type: 'done', outcome, error };
-    }
-    const { kind } = outcome;
-    // Search now, because a later command may change the result.
-    const loss = kind === 'value' || kind === 'unwritable' ? this.codec.lossOf?.(result as R, kind === 'value') : null;
-    return loss ? { type: 'done', outcome, loss } : { type: 'done', outcome };
+    return { type: 'done', outcome };
   }
 
   /** Replays an entry that the state machine applied before the restart: only its response is looked up. */
@@ -161,24 +154,18 @@ export class Sessions<R> {
 
   private outcomeOf(done: Position, result: R | Rejection): Outcome {
     if (result === undefined) return outcomeAt(done, 'nothing', '');
-    if (result instanceof Rejection) return outcomeAt(done, 'rejected', rejectionText(result));
+    if (result instanceof Rejection) return outcomeAt(done, 'rejected', JSON.stringify(withJsonReason(result.error)));
+    const outcome = this.encoded(done, result);
+    const loss = this.codec.lossOf?.(result, outcome.kind === 'value');
+    return loss ? { ...outcome, loss: { path: loss.path, what: loss.what } } : outcome;
+  }
+
+  private encoded(done: Position, result: R): Outcome {
     try {
       return outcomeAt(done, 'value', resultToText(result, this.codec));
     } catch {
       return outcomeAt(done, 'unwritable', '');
     }
-  }
-}
-
-/**
- * Serializes a rejection for the response cache. A `reason` that JSON cannot represent is left out, so that the caller
- * still learns of the rejection.
- */
-function rejectionText({ error }: Rejection): string {
-  try {
-    return JSON.stringify(error);
-  } catch {
-    return JSON.stringify({ ...error.toJSON(), details: { ...error.details, reason: undefined } });
   }
 }
 

@@ -104,11 +104,18 @@ describe('a result through a session', () => {
     expect((await cluster.one.apply(2)).value).toBe(result);
   });
 
-  it('is cached as the same bytes as ever, which members of other releases share', async () => {
-    await using cluster = await start({ resultOf: () => ({ seats: new Set([1]) }), resultCodec: jsonCodec() });
-    const apply = () => cluster.one.apply(1, { session: { id: 'own', sequence: 1 } });
-    await expect(apply()).rejects.toThrow('result.seats is a Set');
-    expect((await apply()).value).toEqual({ seats: {} });
+  it.each([
+    ['result.seats is a Set', { seats: new Set([1]) }],
+    ['result.seats is a Set', { seats: new Set([1]), note: 'long '.repeat(10_000) }],
+    ['result.count is a BigInt', { count: 1n }],
+  ])('gives a retry the same error, also after a snapshot: %#', async (what, result) => {
+    await using cluster = await start({ resultOf: () => result, resultCodec: jsonCodec() });
+    const errorOf = (node) => node.apply(1, { session: { id: 'own', sequence: 1 } }).catch((error) => error.toJSON());
+    const first = await errorOf(cluster.one);
+    expect(first.message).toContain(what);
+    expect(await errorOf(cluster.one)).toEqual(first);
+    await cluster.one.stop();
+    expect(await errorOf(await cluster.start('a'))).toEqual(first);
     expect(cluster.commands).toEqual([1]);
   });
 
@@ -156,9 +163,10 @@ describe("a rejection's reason through a session", () => {
     expect(error.details.omitted).toContain(what);
   });
 
-  it('is cached as the same bytes as ever, which members of other releases share', async () => {
-    await using cluster = await rejecting({ seats: new Set([1]) });
-    await errorOf(cluster);
-    expect((await errorOf(cluster)).details).toEqual({ index: expect.any(Number), reason: { seats: {} } });
+  it('is the same for a retry', async () => {
+    await using cluster = await rejecting({ code: 'TAKEN', seats: new Set([1]) });
+    const { details } = await errorOf(cluster);
+    expect((await errorOf(cluster)).details).toEqual(details);
+    expect(details.reason).toEqual({ code: 'TAKEN' });
   });
 });
