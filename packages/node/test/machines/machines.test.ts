@@ -209,8 +209,9 @@ describe('on three members', { tags: ['variant'] }, () => {
       await deployAll(bankWithBonus);
       await nodes[2].stop();
       for (let i = 0; i < 10; i++) await bankAt(0).apply('book', 1n);
-      await new KvClient(nodes[0]).set('key', 1);
       await sleep(60_000);
+      await new KvClient(nodes[0]).set('key', 1);
+      await nodes[1].barrier();
       for (const i of [0, 1]) await nodes[i].snapshot();
       await deploy(2, bankWithBonus);
       expect(restored).toEqual(['c']);

@@ -1,4 +1,4 @@
-import { type Clock, RaftError, type Timer } from '@raft/base';
+import { type Clock, RaftError, type RaftTuning, type Timer } from '@raft/base';
 import type { Parts } from './parts.js';
 
 /** The limits of the last snapshot in a stop without `timeoutMs`: in all, and without progress. */
@@ -8,8 +8,25 @@ const pollMs = 250;
 
 /** Whether a restart would run the application's code on entries that it has applied already. */
 export function needsStopSnapshot<C, R, Q, A>({ replayGuard, replica, options }: Parts<C, R, Q, A>): boolean {
-  const takesSnapshots = options.snapshotThreshold > 0 || options.snapshotIntervalMs > 0;
-  return takesSnapshots && (replayGuard?.lastCallIndex ?? 0) > (replica.log.snapshot?.index ?? 0);
+  return takesSnapshots(options) && (replayGuard?.lastCallIndex ?? 0) > (replica.log.snapshot?.index ?? 0);
+}
+
+function takesSnapshots({ snapshotThreshold, snapshotIntervalMs }: RaftTuning): boolean {
+  return snapshotThreshold > 0 || snapshotIntervalMs > 0;
+}
+
+/**
+ * Takes no further entry, and waits for those in the log to be committed. The next code would apply any entry that the last
+ * snapshot lacks, although the caller got its result from the present code.
+ */
+async function closeLog<C, R, Q, A>(parts: Parts<C, R, Q, A>, limitMs: number): Promise<void> {
+  const { intake, replica, conditions, applier } = parts;
+  intake.isOpen = false;
+  const applicable = (): number => Math.min(replica.commit, replica.writes.durableIndex);
+  const isSettled = (): boolean => applicable() >= replica.log.lastIndex || replica.leader === null;
+  const late = (): RaftError => new RaftError('RAFT_TIMEOUT', 'the end of the log is not committed');
+  if (!isSettled()) await conditions.until(isSettled, late, limitMs).catch(() => {});
+  applier.applyTo(applicable());
 }
 
 /**
@@ -19,6 +36,9 @@ export function needsStopSnapshot<C, R, Q, A>({ replayGuard, replica, options }:
 export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, timeoutMs?: number): Promise<void> {
   const { applier, snapshots, clock, options } = parts;
   const take = async (): Promise<void> => {
+    if (takesSnapshots(options)) {
+      await closeLog(parts, Math.min(options.electionTimeoutMaxMs, (timeoutMs ?? stalledMs) / 2));
+    }
     await applier.finish();
     // A snapshot that was in progress may not reach the last entry.
     for (let i = 0; i < 2 && needsStopSnapshot(parts); i++) await snapshots.snapshotter.take();

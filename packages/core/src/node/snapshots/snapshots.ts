@@ -295,9 +295,14 @@ export class Snapshots {
     if (isWanted && applied > (this.latest?.metadata.index ?? 0)) this.consider(applied);
   }
 
+  /** The time since the latest snapshot or, without one, since the log's first entry. */
+  get ageMs(): number {
+    return this.parts.clock.now() - this.lastAt;
+  }
+
   private get isDue(): boolean {
-    const { options, clock } = this.parts;
-    return options.snapshotIntervalMs > 0 && clock.now() - this.lastAt >= options.snapshotIntervalMs;
+    const { snapshotIntervalMs } = this.parts.options;
+    return snapshotIntervalMs > 0 && this.ageMs >= snapshotIntervalMs;
   }
 
   /** Takes a snapshot when the log has grown enough, or when the last one is old enough. */

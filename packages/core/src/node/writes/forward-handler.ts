@@ -5,7 +5,7 @@ import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';
 
 /** Handles commands forwarded by a peer. A request is appended or rejected as a whole. */
 export class ForwardedProposals {
-  constructor(private readonly parts: ContextWith<'driver' | 'memory' | 'capabilities' | 'disk'>) {}
+  constructor(private readonly parts: ContextWith<'driver' | 'memory' | 'capabilities' | 'disk' | 'intake'>) {}
 
   receive(from: Sender, request: ProposeRequest): void {
     const { driver, transport } = this.parts;
@@ -37,8 +37,8 @@ export class ForwardedProposals {
     term,
     commands,
   }: ProposeRequest): RaftError | { readonly term: number; readonly firstIndex: number } {
-    const { replica, driver, options, capabilities } = this.parts;
-    if (replica.leadership === null) return notLeader(replica);
+    const { replica, driver, options, capabilities, intake } = this.parts;
+    if (replica.leadership === null || !intake.isOpen) return notLeader(replica);
     if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
     const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
     if (!this.hasMemoryFor(commands, bytes)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);

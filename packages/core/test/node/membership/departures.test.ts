@@ -212,6 +212,8 @@ describe('a voter that stops without leaveOnStop', () => {
 
   it('does not wait for a leader if there is no newcomer', async () => {
     await using fleet = await Fleet.of(2);
+    // A stop would wait to learn whether the last entry is committed.
+    await after(1_000);
     fleet.network.isolate('i2');
     await fleet.stop('i2');
     expect(fleet.slowestStopMs).toBeLessThan(20);

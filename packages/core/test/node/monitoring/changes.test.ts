@@ -55,7 +55,7 @@ it('changes() includes version changes and wake-ups', async () => {
 it('changes() reports when a snapshot has replaced the history: compacted, received, or restored at a start', {
   tags: ['variant'],
 }, async () => {
-  await using cluster = await TestCluster.start(['a'], { trailingLogs: 0 });
+  await using cluster = await TestCluster.start(['a'], { trailingLogs: 0, snapshotThreshold: 0 });
   const node = cluster.node('a');
   await node.apply({ add: 1 });
   const { index } = await node.snapshot();

@@ -33,7 +33,7 @@ describe('a restart', () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const follower = await cluster.follower();
-    await follower.stop();
+    await follower.stop({ graceful: false });
     for (let i = 0; i < 30; i++) await (await cluster.leader()).apply({ add: 1 });
     const restarted = await cluster.start(follower.nodeId);
     expect((await restarted.read('total')).value).toBe(31);

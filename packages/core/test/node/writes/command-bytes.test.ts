@@ -24,7 +24,10 @@ async function start(copiesMessages, tuning = {}) {
       seen[id].push(command.readUInt16LE(0));
       command.fill(0xff);
     };
-    return cluster.start(id, { stateMachine: { apply }, transport: copiesMessages ? copying(transport) : transport });
+    return cluster.start(id, {
+      stateMachine: { apply, async *snapshot() {} },
+      transport: copiesMessages ? copying(transport) : transport,
+    });
   };
   await Promise.all(cluster.ids.map(startOne));
   const buffer = Buffer.alloc(200);

@@ -19,6 +19,7 @@ it.each([
     contextWith({
       capabilities,
       disk,
+      intake: { isOpen: true },
       replica: { leadership: {}, term: 3, propose },
       driver: { input: (act: () => void) => act(), time: () => ({ now: 0, wall: 0 }) },
       transport: { send: (_to: string, answer: ProposeResponse) => answers.push(answer) },
