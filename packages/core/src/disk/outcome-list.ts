@@ -1,6 +1,9 @@
 import { Buffer } from 'node:buffer';
 
-/** Marks an entry that did not run the application's code. No outcome has this value: a hash is negative, the others are 0 and 1. */
+/** The outcome of a call is one of these two, the hash of its result, which is negative, or 0 if it is no command. */
+export const rejectedOutcome = 1;
+export const succeededOutcome = 3;
+/** Marks an entry that has no outcome in the list. */
 const noCall = 2;
 const outcomeBytes = 4;
 
@@ -10,6 +13,7 @@ export class OutcomeList {
   lastIndex = 0;
   #view = new DataView(new ArrayBuffer(1_024));
   #length = 0;
+  readonly #rejections: [index: number, outcome: number][] = [];
 
   get isEmpty(): boolean {
     return this.#length === 0;
@@ -19,14 +23,15 @@ export class OutcomeList {
   add(index: number, outcome: number): void {
     if (this.#length > 0) for (let skipped = this.lastIndex + 1; skipped < index; skipped++) this.#push(noCall);
     this.#push(outcome);
+    if (outcome === rejectedOutcome) this.#rejections.push([index, outcome]);
     this.lastIndex = index;
   }
 
-  /** The outcomes up to `lastIndex`. The list is empty afterwards. */
-  take(): Buffer {
-    const packed = Buffer.from(this.#view.buffer.slice(0, this.#length));
+  /** All outcomes up to `lastIndex` as `calls`, and the rejections among them as `outcomes`. The list is empty afterwards. */
+  take(): { readonly calls: Buffer; readonly outcomes: readonly [index: number, outcome: number][] } {
+    const calls = Buffer.from(this.#view.buffer.slice(0, this.#length));
     this.#length = 0;
-    return packed;
+    return { calls, outcomes: this.#rejections.splice(0) };
   }
 
   #push(outcome: number): void {
@@ -40,7 +45,7 @@ export class OutcomeList {
   }
 }
 
-/** The index and the outcome of each call in what `OutcomeList.take` returned. */
+/** The index and the outcome of each call in the `calls` of an `OutcomeList`. */
 export function unpackOutcomes(packed: Buffer, lastIndex: number): [index: number, outcome: number][] {
   const pairs: [number, number][] = [];
   let index = lastIndex - packed.length / outcomeBytes + 1;

@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer';
 import type { BatchOp, Storage } from '@raft/base';
 import type { RaftLog } from '../log/raft-log.js';
 import { replayEnd, replayKey } from './keys.js';
-import { unpackOutcomes } from './outcome-list.js';
+import { rejectedOutcome, succeededOutcome, unpackOutcomes } from './outcome-list.js';
 import { decodeRecord, isCorruption, setRecord } from './record.js';
 
 const pageRecords = 1_000;
@@ -12,34 +12,38 @@ export interface ReplayRecord {
   /** The last of those entries. */
   readonly index: number;
   readonly term: number;
-  /** For each entry, its index and the hash of its outcome. */
+  /** For each entry, its index and its outcome: see `outcome-list.ts`. */
   readonly outcomes: readonly (readonly [index: number, outcome: number])[];
   /** The digest of each state machine after the last entry, by name. */
   readonly digests?: Readonly<Record<string, string>>;
 }
 
-/** A `ReplayRecord` before it is written, with the bytes of an `OutcomeList`. */
-export interface PackedReplayRecord extends Omit<ReplayRecord, 'outcomes'> {
-  readonly packed: Buffer;
+/** A `ReplayRecord` before it is written. `calls` has the bytes of an `OutcomeList`, and `outcomes` repeats its rejections. */
+export interface PackedReplayRecord extends ReplayRecord {
+  readonly calls: Buffer;
 }
 
-/** A record on disk. It has its outcomes either as pairs, or as base64 in `packed`. */
+/**
+ * A record on disk, with `calls` as base64. Up to 0.14.0, all outcomes were in `outcomes` or in `packed`, with hashes of
+ * another algorithm. That release reads only the rejections and digests of today's records.
+ */
 interface StoredReplayRecord extends ReplayRecord {
+  readonly calls?: string;
   readonly packed?: string;
 }
 
-/** @param as `pairs` takes four times the bytes, and is the only form that 0.13.0 checks */
-export function setReplayRecord({ packed, ...rest }: PackedReplayRecord, as: 'pairs' | 'packed'): BatchOp {
-  const record: StoredReplayRecord =
-    as === 'pairs'
-      ? { ...rest, outcomes: unpackOutcomes(packed, rest.index) }
-      : { ...rest, outcomes: [], packed: packed.toString('base64') };
-  return setRecord(replayKey(rest.index), record);
+export function setReplayRecord(record: PackedReplayRecord): BatchOp {
+  const stored: StoredReplayRecord = { ...record, calls: record.calls.toString('base64') };
+  return setRecord(replayKey(record.index), stored);
 }
 
-function unpacked({ packed, ...record }: StoredReplayRecord): ReplayRecord {
-  if (packed === undefined) return record;
-  return { ...record, outcomes: unpackOutcomes(Buffer.from(packed, 'base64'), record.index) };
+function unpacked({ calls, packed, ...record }: StoredReplayRecord): ReplayRecord {
+  const listed = unpackOutcomes(Buffer.from(calls ?? packed ?? '', 'base64'), record.index);
+  return { ...record, outcomes: calls === undefined ? [...listed, ...record.outcomes].map(withoutHash) : listed };
+}
+
+function withoutHash([index, outcome]: readonly [number, number]): [number, number] {
+  return [index, outcome === rejectedOutcome ? outcome : succeededOutcome];
 }
 
 /** Removes the records up to `index`, or all of them. */

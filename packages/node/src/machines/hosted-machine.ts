@@ -1,5 +1,4 @@
 import { Readable } from 'node:stream';
-import { crc32 } from 'node:zlib';
 import {
   applicationVersionOf,
   type CallName,
@@ -188,9 +187,8 @@ export class HostedMachine {
       throw new UnknownCommand(name, call.type);
     }
     const succeeded = (value: unknown): MachineResult => {
-      const result = this.#resultOf(value);
-      this.#called({ ...call, checksum: 'data' in result ? crc32(result.data ?? '') : 0 });
-      return result;
+      this.#called({ part: name, kind: 'command', type: call.type, result: value });
+      return this.#resultOf(value);
     };
     try {
       const result = machine.apply({ ...entry, command, version });

@@ -314,8 +314,7 @@ export class Applier<C, R, Q, A> {
       if (isPromiseLike(result) || this.timer.isOverdue) return this.applyRest(block, entries, results, result);
       results.push(result);
     }
-    this.done(block, entries, results);
-    return undefined;
+    return this.done(block, entries, results);
   }
 
   /**
@@ -340,10 +339,10 @@ export class Applier<C, R, Q, A> {
   ): Promise<void> {
     const { applied, clock } = this.parts;
     let from = 0;
-    const notify = (): void => {
-      const to = from + results.length;
-      if (to > from) this.done(block, entries.slice(from, to), results.splice(0));
-      from = to;
+    const notify = (): Promise<void> | undefined => {
+      const finished = entries.slice(from, from + results.length);
+      from += finished.length;
+      return finished.length > 0 ? this.done(block, finished, results.splice(0)) : undefined;
     };
     for (let next = pending; ; next = this.applyEntry(entries[from + results.length]!)) {
       if (isPromiseLike(next)) {
@@ -351,29 +350,41 @@ export class Applier<C, R, Q, A> {
         results.push(await next);
         this.timer.entryEnded('asynchronous');
         this.parts.runner.forgetCommand();
-        notify();
+        const recorded = notify();
+        if (recorded !== undefined) await recorded;
         this.timer.resume();
       } else results.push(next);
       if (from + results.length === entries.length) break;
       if (this.timer.isOverdue) {
-        notify();
+        await notify();
         await new Promise<void>((resolve) => clock.defer(resolve));
         this.timer.beginSlice();
       }
       if (applied.hasQueries && !this.stopped) await this.waitForQueries();
       if (this.stopped) break;
     }
-    notify();
+    return notify();
+  }
+
+  /** Ends a batch of entries. Returns a promise if their results must wait for a replay record. */
+  private done(
+    block: EntryBlock,
+    entries: readonly LogEntry[],
+    results: readonly (R | Rejection)[],
+  ): Promise<void> | undefined {
+    this.parts.runner.readWakeTime();
+    const recorded = this.parts.replayGuard?.batchApplied();
+    if (recorded === undefined) return void this.deliver(block, entries, results);
+    this.parts.applied.hold();
+    return recorded.then(() => this.deliver(block, entries, results));
   }
 
   /** Delivers the results to callers, and wakes those that wait for the index. */
-  private done(block: EntryBlock, entries: readonly LogEntry[], results: readonly (R | Rejection)[]): void {
+  private deliver(block: EntryBlock, entries: readonly LogEntry[], results: readonly (R | Rejection)[]): void {
     const { applied, proposals, instrumentation, stateHashes, clock, onApplied } = this.parts;
     const first = entries[0]!.index;
     const last = entries.at(-1)!.index;
     this.clusterTime = block.clusterTime;
-    this.parts.runner.readWakeTime();
-    this.parts.replayGuard?.batchApplied();
     instrumentation.applied(block, first, last);
     if (first > this.machineApplied) stateHashes.applied(entries.at(-1)!, results.at(-1));
     else stateHashes.startAt(last, true);

@@ -8,9 +8,6 @@ import type { DifferingMembers } from './differing-members.js';
 import { agreeing, type DivergenceParts, divergenceManual, stopDiverged } from './divergence.js';
 import type { StateHashes } from './state-hashes.js';
 
-/** Differing results are logged at most this often. */
-const repeatAfterMs = 3_600_000;
-
 /** A follower sends its leader a state hash at most this often. */
 const restMs = 250;
 
@@ -28,8 +25,7 @@ export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'pee
 
 /**
  * Compares the state hashes of all members. A node whose log or state differs from the majority's stops: it runs other
- * code, its state machine is not deterministic, or its memory or storage is corrupt. Differing results are only logged,
- * because two versions of an application may return different ones.
+ * code, its state machine is not deterministic, or its memory or storage is corrupt.
  */
 export class ConsistencyCheck {
   private comparedAt = Number.NEGATIVE_INFINITY;
@@ -42,12 +38,6 @@ export class ConsistencyCheck {
   private readonly asking = new Map<string, number>();
   /** By member, the index of the last hash that was fetched in place of one that this node had skipped. */
   private readonly fetched = new Map<string, number>();
-  /**
-   * Differing command results are not logged again before this time, because two versions of an application may return
-   * different results for as long as they run side by side.
-   */
-  private silentUntil = Number.NEGATIVE_INFINITY;
-
   private quiet = { index: 0, since: 0, dueAt: Number.POSITIVE_INFINITY };
 
   constructor(private readonly parts: ConsistencyCheckParts) {
@@ -160,8 +150,8 @@ export class ConsistencyCheck {
     const { replica, peerRpc, clock, options, stateHashes } = this.parts;
     if (this.asking.has(cause) || [...this.asking.values()].includes(index) || replica.leadership === null) return;
     this.asking.set(cause, index);
-    const found = new Map<string, string | number>();
-    const heard = (id: string, value: string | number | undefined): void => {
+    const found = new Map<string, string>();
+    const heard = (id: string, value: string | undefined): void => {
       if (value !== undefined && value !== '') found.set(id, value);
     };
     heard(replica.id, stateHashes.at(index)?.[part]);
@@ -180,14 +170,13 @@ export class ConsistencyCheck {
    * Not being listed in that majority proves nothing: the node may have responded late.
    */
   private heard({ index, part, agreed }: Finding): void {
-    const { replica, clock, options, logger, onFailure, stateHashes } = this.parts;
+    if (part === 'result') return;
+    const { replica, options, logger, onFailure, stateHashes } = this.parts;
     const right = agreed?.ids ?? null;
     const ours = stateHashes.at(index)?.[part] ?? '';
     // The majority may lack only this node's hash, and a leader of 0.13.0 asks at any regular index.
-    if (right === null && part !== 'result' && stateHashes.inPlaceOf(index) !== undefined) stateHashes.schedule.urge();
-    if (part === 'result' && clock.now() < this.silentUntil) return;
-    if (part === 'result') this.silentUntil = clock.now() + repeatAfterMs;
-    if (part === 'result' || right === null || ours === '' || ours === agreed?.value) {
+    if (right === null && stateHashes.inPlaceOf(index) !== undefined) stateHashes.schedule.urge();
+    if (right === null || ours === '' || ours === agreed?.value) {
       const deploy = `, or a deploy has changed a handler without a new version. See ${divergenceManual}`;
       logger.error(
         { index, part, right },
@@ -195,7 +184,7 @@ export class ConsistencyCheck {
       );
       return;
     }
-    const machines = part === 'state' ? this.differing(String(ours), String(agreed?.value)) : [];
+    const machines = part === 'state' ? this.differing(ours, agreed!.value) : [];
     if (machines.length > 0) {
       stopDiverged(this.parts, { machines, index, right });
       return;
@@ -227,6 +216,5 @@ export class ConsistencyCheck {
 function differenceOf(a: StateHash, b: StateHash): Part | null {
   if (a.log !== b.log) return 'log';
   // An empty `state` means that the member's state machine has no digest, so the states cannot be compared.
-  if (a.state !== b.state && a.state !== '' && b.state !== '') return 'state';
-  return a.result === b.result ? null : 'result';
+  return a.state !== b.state && a.state !== '' && b.state !== '' ? 'state' : null;
 }

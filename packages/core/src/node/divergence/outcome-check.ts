@@ -1,4 +1,4 @@
-import type { Range } from '../loop/peer-payloads.js';
+import type { Range, RangeChecksum } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Outcomes } from './outcomes.js';
 
@@ -20,32 +20,31 @@ export class OutcomeCheck {
   private silentUntil = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly parts: OutcomeCheckParts) {
-    parts.peerRpc.on('outcomes', (_, range: Range) => {
+    parts.peerRpc.on('results', (_, range: Range) => {
       const { from, to } = this.known(range);
       return { from, to, checksum: parts.outcomes.checksum(from, to) };
     });
   }
 
   poll(now: number): void {
-    const { replica, peerRpc, applied } = this.parts;
+    const { replica, peerRpc, applied, options } = this.parts;
     const { leader } = replica;
-    if (!this.parts.outcomes.hashesResults) return;
+    if (!options.code.isApplications) return;
     if (leader === null || leader === replica.id || now < this.nextAt || applied.current <= this.comparedTo) return;
     this.nextAt = now + compareEveryMs;
     const range = this.known({ from: this.comparedTo + 1, to: applied.current });
-    const compare = (theirs: Range & { readonly checksum: number }): void => this.compare(leader, theirs, now);
-    peerRpc.ask(leader, 'outcomes', range, compare);
+    peerRpc.ask(leader, 'results', range, (theirs) => this.compare(leader, theirs, now));
   }
 
   private known({ from, to }: Range): Range {
-    if (!this.parts.outcomes.hashesResults) return { from: to + 1, to };
     return { from: Math.max(from, this.parts.outcomes.first), to: Math.min(to, this.parts.applied.current) };
   }
 
-  private compare(leader: string, { from, to, checksum }: Range & { readonly checksum: number }, now: number): void {
+  private compare(leader: string, { from, to, checksum }: RangeChecksum, now: number): void {
     const { outcomes, logger } = this.parts;
     this.comparedTo = Math.max(this.comparedTo, to);
-    if (from < outcomes.first || outcomes.checksum(from, to) === checksum || now < this.silentUntil) return;
+    if (checksum === null || from < outcomes.first || now < this.silentUntil) return;
+    if ((outcomes.checksum(from, to) ?? checksum) === checksum) return;
     this.silentUntil = now + logEveryMs;
     logger.error(
       { from, to, leader },

@@ -1,7 +1,7 @@
 import { CommandRejected } from '@raft/base';
 import type { OwnCall } from '@raft/base/helpers';
-
-export const rejectedOutcome = 1;
+import { succeededOutcome } from '../../disk/outcome-list.js';
+import { outcomeOf } from './result-hash.js';
 
 /**
  * The error for a replayed command that was rejected before the restart, but that the current code would accept. The
@@ -12,11 +12,15 @@ export const keptRejection: CommandRejected = new CommandRejected(
 );
 
 export interface CallOutcome extends OwnCall {
-  /** `rejectedOutcome`, or a hash of the result. */
+  /** As in `Outcomes`, but a hash includes `effects`, the 31 low bits of `MachineHooks.effectsHash`. */
   readonly outcome: number;
-  /** The outcome by `sortedOutcomeOf`, if it was asked for; otherwise `outcome`. */
-  readonly sortedOutcome: number;
+  readonly effects: number;
   readonly rejection: CommandRejected | undefined;
+}
+
+/** The call's outcome, with a hash of its result even if there was no time for one. */
+export function hashedOutcome({ outcome, result, effects }: CallOutcome): number {
+  return outcome === succeededOutcome ? outcomeOf(result) ^ effects : outcome;
 }
 
 export function describeCall({ kind, type }: OwnCall): string {

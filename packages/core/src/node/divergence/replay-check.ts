@@ -1,9 +1,10 @@
 import { RaftError } from '@raft/base';
+import { rejectedOutcome, succeededOutcome } from '../../disk/outcome-list.js';
 import type { ReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { NodeOptions } from '../context/context.js';
-import { type CallOutcome, describeCall, rejectedOutcome } from './own-calls.js';
+import { type CallOutcome, describeCall, hashedOutcome } from './own-calls.js';
 
 const manual = 'see docs/guides/changing-a-state-machine.md#a-start-that-is-refused';
 /**
@@ -75,20 +76,20 @@ export class ReplayCheck {
   differs(index: number, call: CallOutcome | undefined): boolean {
     if (index > this.through) return false;
     const before = this.outcomes.get(index);
+    if (before === undefined) return false;
     // Without a `call`, core has rejected the command before it reached the state machine.
-    if (call === undefined) return before !== undefined && before !== rejectedOutcome;
-    // A record has either form, because the class may have gained or lost its digest since.
-    return before !== undefined && before !== call.outcome && before !== call.sortedOutcome;
+    if (call === undefined || call.rejection !== undefined) return before !== rejectedOutcome;
+    return before !== succeededOutcome && before !== hashedOutcome(call);
   }
 
-  /** Call after every entry. Throws if the replay has changed the state. */
-  applied(entry: LogPosition, call: CallOutcome | undefined): void {
+  /** Call after every entry, with the result of `differs`. Throws if the replay has changed the state. */
+  applied(entry: LogPosition, call: CallOutcome | undefined, differs: boolean): void {
     const { index } = entry;
     if (index > this.through) {
       if (call !== undefined && this.isUnrecorded(entry)) this.checkSurroundings(index, call);
       return;
     }
-    if (this.differs(index, call)) this.noteOutcome(index, call);
+    if (differs) this.noteOutcome(index, call);
     if (call !== undefined) {
       if (!this.suspects.has(call.part)) this.suspects.set(call.part, { from: index, calls: new Set() });
       const { calls } = this.suspects.get(call.part)!;
@@ -152,8 +153,8 @@ export class ReplayCheck {
   private refusal(part: string | undefined, { what, index, call }: Difference): RaftError {
     const subject = `${this.parts.options.code.describe(part)} does not replay its log as before`;
     const why =
-      'Its code, its initial state or something that it uses, has changed since the process ended without a graceful stop';
-    const next = 'Start the previous code, stop it gracefully, and then start this code';
+      'Either its code, its initial state or something that it uses has changed since the process ended without a graceful stop, or its snapshot does not restore the same state';
+    const next = 'After a change, start the previous code, stop it gracefully, and then start this code';
     return new RaftError(
       'RAFT_STATE_MACHINE_FAILED',
       `${subject}: ${what}. ${why}. Nothing was changed. ${next}. For other ways out, ${manual}`,

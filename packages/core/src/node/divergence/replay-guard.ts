@@ -21,7 +21,7 @@ const keptDigests = 16;
 /** What the guard needs of `MachineRunner`. It sets the last two functions. */
 interface GuardedRunner {
   readonly outcomes: Outcomes;
-  takeCall(index: number, sorts: boolean): CallOutcome | undefined;
+  takeCall(index: number): CallOutcome | undefined;
   digests(): Readonly<Record<string, string>>;
   wasAppliedBefore: (entry: LogPosition) => boolean;
   wasRejected: (index: number) => boolean;
@@ -38,8 +38,8 @@ export interface ReplayGuardParts {
  * Keeps a restart with changed application code from altering acknowledged writes.
  *
  * A restart replays the log. If a deploy has changed what a command does, the replay would silently produce a different
- * state. So the guard records each call of the application's code. If there were calls, a graceful stop takes a
- * snapshot, which leaves nothing to replay. After a crash, the replay is compared with the records. See
+ * state. So the guard records each call of the application's code. If there were calls, a pause in them or a
+ * graceful stop takes a snapshot, which leaves nothing to replay. After a crash, the replay is compared with the records. See
  * docs/internals/durability.md#changed-code.
  */
 export class ReplayGuard {
@@ -51,8 +51,6 @@ export class ReplayGuard {
    */
   hasKeptRejection = false;
   private readonly check: ReplayCheck;
-  /** Whether records are packed and have `sortedOutcome`. Not if 0.13.0 would check them, because it knows neither. */
-  private readonly recordsSorted: boolean;
   private recorder: ReplayRecorder | null;
   /** True while entries without records are replayed, and so no record may be written: see `applied`. */
   private isHolding = false;
@@ -80,12 +78,8 @@ export class ReplayGuard {
     runner.wasRejected = (index) => this.check.wasRejected(index);
     // 0.13.0 kept no records for a class without a digest, so its log may hold acknowledged commands of any type.
     const hasDigest = isMethod(options.stateMachine.digest);
-    this.recordsSorted = !hasDigest && !options.code.isDeclared;
-    const form = this.recordsSorted ? 'packed' : 'pairs';
     const snapshotIndex = (): number => log.snapshot?.index ?? 0;
-    this.recorder = options.checkReplay
-      ? new ReplayRecorder({ options, form, digests, snapshotIndex, onFailure })
-      : null;
+    this.recorder = options.checkReplay ? new ReplayRecorder({ options, digests, snapshotIndex, onFailure }) : null;
     runner.wasAppliedBefore = (entry) =>
       entry.index <= this.check.through || (hasDigest && this.check.isUnrecorded(entry));
   }
@@ -97,15 +91,16 @@ export class ReplayGuard {
 
   /** Call after every entry. Throws if its replay has changed the state. */
   applied(entry: LogEntry, sessions: Pick<Sessions<unknown>, 'dropResponse'>): void {
-    const call = this.parts.runner.takeCall(entry.index, this.recordsSorted || entry.index <= this.check.through);
-    if (this.check.differs(entry.index, call)) {
+    const call = this.parts.runner.takeCall(entry.index);
+    const differs = this.check.differs(entry.index, call);
+    if (differs) {
       // The replay gave a different outcome. A retry or the change feed must not show it, because the caller got the
       // original.
       const wasRejected = this.check.wasRejected(entry.index);
       if (entry.type === EntryType.session) sessions.dropResponse(entry, wasRejected ? 'rejected' : 'lost');
       if (wasRejected) this.parts.runner.outcomes.rejection(entry.index);
     }
-    this.check.applied(entry, call);
+    this.check.applied(entry, call, differs);
     // Write no replay record while replaying entries that have none. Once one record exists, the next start assumes
     // that every entry has one.
     this.isHolding = this.check.isUnrecorded(entry);
@@ -113,15 +108,15 @@ export class ReplayGuard {
     if (call === undefined) return;
     this.hasKeptRejection ||= call.rejection === keptRejection;
     this.lastCallIndex = entry.index;
-    if (entry.index > this.check.through) this.recorder?.add(entry, call.sortedOutcome);
+    if (entry.index > this.check.through) this.recorder?.add(entry, call);
   }
 
   /**
-   * Starts storing the outcomes of the entries just applied. Call it after each batch, before the callers get their
-   * results.
+   * Starts storing the outcomes of the entries just applied. Call it after each batch. If it returns a promise, the
+   * callers must not get their results until that has resolved.
    */
-  batchApplied(): void {
-    if (!this.isHolding) this.recorder?.recordSoon();
+  batchApplied(): Promise<void> | undefined {
+    return this.isHolding ? undefined : this.recorder?.recordSoon();
   }
 
   /**

@@ -4,6 +4,7 @@ import { type PackedReplayRecord, removeReplayRecords, setReplayRecord } from '.
 import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { NodeOptions } from '../context/context.js';
+import { type CallOutcome, hashedOutcome } from './own-calls.js';
 
 /**
  * If the last state digest took this many milliseconds or more, the next is postponed to a tick, so that it does not
@@ -18,9 +19,11 @@ const quickDigestMs = 5;
 const busyCallsPerMs = 4;
 const busyIntervalMs = 10;
 
+/** The `type` of a class's command may be any text, so only this many are told apart. */
+const maxTypes = 256;
+
 export interface ReplayRecorderParts {
   readonly options: NodeOptions;
-  readonly form: 'pairs' | 'packed';
   /** The index of the latest snapshot. */
   snapshotIndex(): number;
   digests(): Readonly<Record<string, string>>;
@@ -28,15 +31,19 @@ export interface ReplayRecorderParts {
 }
 
 /**
- * Stores the replay records (outcomes and state digests) that `ReplayCheck` compares after a restart. Their writes are
- * neither synced nor awaited. A write begins before the command's caller gets its result, unless the node is busy, or
- * writes or digests have used up their time budget; a later batch or the next tick then catches up.
+ * Stores the replay records (outcomes and state digests) that `ReplayCheck` compares after a restart. Their writes are not
+ * synced. The first command of each type after a snapshot is always hashed, and its caller waits for the write. For the
+ * others, digests and writes each have a time budget, and a later batch or the next tick catches up.
  *
  * Invariant: after the first write, the storage always holds at least one record, because old records are removed only
  * in the batch that writes a new one.
  */
 export class ReplayRecorder {
   private readonly outcomes = new OutcomeList();
+  /** The types of command since the snapshot at `typesAfter`, each after the name of its state machine. */
+  private readonly types = new Set<string>();
+  private typesAfter = 0;
+  private hasNewType = false;
   /** The newest record, while it lacks its digests. */
   private undigested: PackedReplayRecord | null = null;
   private term = 0;
@@ -57,24 +64,37 @@ export class ReplayRecorder {
     this.writeBudget = new TimeBudget(parts.options.clock);
   }
 
-  add({ index, term }: LogPosition, outcome: number): void {
-    this.outcomes.add(index, outcome);
+  add({ index, term }: LogPosition, call: CallOutcome): void {
+    const { types } = this;
+    if (this.typesAfter !== this.parts.snapshotIndex()) types.clear();
+    this.typesAfter = this.parts.snapshotIndex();
+    const isNew = types.size < maxTypes && types.size < types.add(call.part + (call.type ?? '')).size;
+    this.hasNewType ||= isNew;
+    this.outcomes.add(index, isNew ? hashedOutcome(call) : call.outcome);
     this.term = term;
     this.callsSinceTick++;
   }
 
   /**
    * Records the collected outcomes now, unless a busy node has just done so, or such writes have used up their time
-   * budget. Call it after a batch of entries, before the state changes again.
+   * budget. Call it after a batch of entries, before the state changes again. Returns a promise if callers must wait.
    */
-  recordSoon(): void {
-    if (this.outcomes.isEmpty) return;
-    const now = this.parts.options.clock.now();
+  recordSoon(): Promise<void> | undefined {
+    if (this.outcomes.isEmpty) return undefined;
+    const { clock, heartbeatIntervalMs } = this.parts.options;
+    const now = clock.now();
     // A tick that finds an entry half applied can take no digest, so the next batch does.
-    if (this.isBusy && this.undigested === null && now - this.recordedAt < busyIntervalMs) return;
-    if (!this.writeBudget.hasTime) return;
+    const isEarly = this.isBusy && this.undigested === null && now - this.recordedAt < busyIntervalMs;
+    if (!this.hasNewType && (isEarly || !this.writeBudget.hasTime)) return undefined;
     this.recordedAt = now;
     this.record(this.digestMs < quickDigestMs);
+    if (!this.hasNewType) return undefined;
+    this.hasNewType = false;
+    return new Promise((resolve) => {
+      // Reads wait too, and a store that hangs must not keep them waiting.
+      const timer = clock.setTimer(resolve, heartbeatIntervalMs);
+      void this.written().then(() => resolve(timer.cancel()));
+    });
   }
 
   /** Records what has waited for the tick. See `record` for `mayDigest`. */
@@ -92,7 +112,7 @@ export class ReplayRecorder {
    */
   private record(mayDigest: boolean): void {
     if (!this.outcomes.isEmpty) {
-      this.undigested = { index: this.outcomes.lastIndex, term: this.term, packed: this.outcomes.take() };
+      this.undigested = { index: this.outcomes.lastIndex, term: this.term, ...this.outcomes.take() };
       this.waiting.set(this.undigested.index, this.undigested);
     }
     if (this.undigested !== null && mayDigest && this.digestBudget.hasTime) {
@@ -128,8 +148,8 @@ export class ReplayRecorder {
 
   private write(): void {
     if (this.writing !== null || this.waiting.size === 0) return;
-    const { options, form, snapshotIndex, onFailure } = this.parts;
-    const ops: BatchOp[] = Array.from(this.waiting.values(), (record) => setReplayRecord(record, form));
+    const { options, snapshotIndex, onFailure } = this.parts;
+    const ops: BatchOp[] = Array.from(this.waiting.values(), setReplayRecord);
     this.waiting.clear();
     if (snapshotIndex() > this.removedTo) {
       this.removedTo = snapshotIndex();

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
+import { block } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { removeReplayRecords } from '../../../src/disk/replay-records.js';
 import { after, clock } from '../support/clock.js';
 import { TestCluster } from '../support/cluster.js';
@@ -36,6 +37,47 @@ describe('a class without a digest', () => {
     await cluster.one.stop({ graceful: false });
     await expect(cluster.totalWith(new WithFee())).rejects.toThrow('now gives another result');
     expect(await cluster.totalWith(new Counter())).toBe(1_000);
+  });
+
+  it('answers the first command of a type only once its record is written', async () => {
+    await using cluster = await running();
+    const storage = cluster.storages.get('a');
+    const batch = storage.batch.bind(storage);
+    const written = [];
+    storage.batch = async (ops, options) => {
+      if (ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)) written.push(await after(5).then(() => options));
+      return batch(ops, options);
+    };
+    await cluster.one.apply({ type: 'add', add: 1 });
+    expect(written).toEqual([]);
+    await after(50);
+    await cluster.one.apply({ type: 'refund', add: 1 });
+    expect(written).toEqual([undefined, undefined]);
+  });
+
+  it('serves reads and commands although the write of a record hangs', async () => {
+    await using cluster = await running();
+    const storage = cluster.storages.get('a');
+    const batch = storage.batch.bind(storage);
+    storage.batch = async (ops, options) => {
+      if (ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)) await after(900);
+      return batch(ops, options);
+    };
+    await cluster.one.apply({ type: 'refund', add: 1 }, { timeoutMs: 100 });
+    expect((await cluster.one.read('total', { timeoutMs: 100 })).value).toBe(1_001);
+  });
+
+  it('spends a small share of its time on slow results, and still compares the first of each type', async () => {
+    let hashes = 0;
+    const slow = (n) => ({ toJSON: () => [n, block(10), hashes++].at(0) });
+    const returning = (fee) => ({ apply: ({ command }) => slow(command.type === 'rare' ? fee : 0) });
+    await using cluster = await running(returning(10));
+    for (let i = 0; i < 100; i++) await cluster.one.apply({ type: 'add' }).then(() => after(1));
+    await cluster.one.apply({ type: 'rare' });
+    expect(hashes).toBeLessThan(10);
+    await cluster.one.stop({ graceful: false });
+    const changed = Object.assign(new Counter(), returning(25));
+    await expect(cluster.totalWith(changed)).rejects.toThrow("the command 'rare' in entry");
   });
 
   it('keeps records on a busy node too, with few writes', async () => {

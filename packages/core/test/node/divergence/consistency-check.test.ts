@@ -133,7 +133,7 @@ describe('members that have applied the same entries', () => {
     const logger: Logger = { ...silentLogger, error, child: () => logger };
     await using cluster = await clusterOf((id) => (id === 'b' ? new Boastful() : new Counter()), logger);
     await work(cluster);
-    expect(reports).toContainEqual({ index: expect.any(Number), part: 'result', right: ['a', 'c'] });
+    expect(reports).toContainEqual(expect.objectContaining({ from: expect.any(Number), to: expect.any(Number) }));
     expect(statesOf(cluster)).toEqual({ a: 'running', b: 'running', c: 'running' });
   });
 });
