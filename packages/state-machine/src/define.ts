@@ -1,6 +1,7 @@
 import { type ApplyOptions, type Codec, RaftError, type ReadOptions } from '@raft/core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { decode, decodeCall, encode } from './codec.js';
+import { Plan } from './drafts/plan.js';
 import { type AnyDefinition, isStrictAt, Machine, own } from './machine.js';
 import type { Client, DefinedStateMachine, Definition, Message } from './types.js';
 import { checkValue } from './values/check.js';
@@ -16,6 +17,7 @@ function problemsOf<S>(
     Number.isInteger(value) && Number(value) >= least && Number(value) <= version;
   try {
     checkValue(initial, 'initial', { isStrict: isStrictAt({ strictSince }, 1) });
+    new Plan().add(initial, 'initial');
   } catch (error) {
     problems.push((error as Error).message);
   }

@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import { defineStateMachine } from '../src/index.ts';
-import { entry, machineOf } from './support/machine.ts';
+import { entry, legacyMachineOf, machineOf } from './support/machine.ts';
 
 const define = (more) => defineStateMachine({ initial: {}, commands: { a() {} }, ...more });
 const withGetter = Object.defineProperty({}, 'a', { get: () => 1, enumerable: true });
@@ -127,9 +127,12 @@ it.each([
     (s) => void (s.b.other = 2),
   ],
   ['copied, and then moved out', (s) => void (s.b = s.a), (s) => s.moved, (s) => void ([s.moved, s.b] = [s.b.inner])],
-])('a change to a part that was %s does not show in the original', (_, copy, partOf, between = () => {}) => {
-  const machine = machineOf({ a: { inner: { n: 0 } } });
-  // After its first change, a part is changed in place.
-  for (const command of [(s) => s.a.inner.n++, copy, between, (s) => partOf(s).n++]) machine.apply(command);
-  expect(machine.query((s) => [s.a.inner.n, partOf(s).n])).toEqual([1, 2]);
-});
+])(
+  'in the first edition, a change to a part that was %s does not show in the original',
+  (_, copy, partOf, between = () => {}) => {
+    const machine = legacyMachineOf({ a: { inner: { n: 0 } } });
+    // After its first change, a part is changed in place.
+    for (const command of [(s) => s.a.inner.n++, copy, between, (s) => partOf(s).n++]) machine.apply(command);
+    expect(machine.query((s) => [s.a.inner.n, partOf(s).n])).toEqual([1, 2]);
+  },
+);

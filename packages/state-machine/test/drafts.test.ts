@@ -1,7 +1,7 @@
 /** What a handler sees of its own changes, and how much one call may add. */
 import { expect, it } from 'vitest';
 import { defineStateMachine } from '../src/index.ts';
-import { machineOf } from './support/machine.ts';
+import { legacyMachineOf, machineOf } from './support/machine.ts';
 
 const sparse = (length) => Object.assign([], { length });
 
@@ -62,8 +62,15 @@ it.each([
   expect(() => codec.encode({ type: 'put', payload: { value } })).toThrow('payload.value');
 });
 
-it('a call may add a million holes and repeated values, whatever earlier calls have added', () => {
-  const machine = machineOf({});
+it('a call may add a million holes, whatever earlier calls have added', () => {
+  const machine = machineOf({ list: [] });
+  expect(() => machine.apply(({ list }) => Reflect.set(list, 'length', 1_000_001))).toThrow('is too large');
+  for (const length of [999_990, 1_999_980]) machine.apply(({ list }) => Reflect.set(list, 'length', length));
+  expect(machine.apply(({ list }) => list.push(1))).toBe(1_999_981);
+});
+
+it('in the first edition, a call may add a million holes and repeated values, whatever earlier calls have added', () => {
+  const machine = legacyMachineOf({});
   const add = (name, repeats) => {
     // Each repetition of the set counts its member twice: as a key, and as the value of that.
     const value = [sparse(999_990), ...Array(1 + repeats).fill(new Set([{}]))];

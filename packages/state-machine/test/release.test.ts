@@ -2,7 +2,7 @@
 /** What release 0.1.0 stored and computed. Its members and its logs must lead to the same state as this code. */
 import { describe, expect, it } from 'vitest';
 import { defineStateMachine } from '../src/index.ts';
-import { entry, machineOf } from './support/machine.ts';
+import { entry, legacyMachineOf as machineOf } from './support/machine.ts';
 import { scriptOf } from './support/scripts.ts';
 
 const stored = {

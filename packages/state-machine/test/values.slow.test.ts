@@ -3,7 +3,7 @@ import { inspect } from 'node:util';
 import { CommandRejected } from '@raft/core';
 import { describe, expect, it, vi } from 'vitest';
 import { defineStateMachine } from '../src/index.ts';
-import { machineOf } from './support/machine.ts';
+import { legacyMachineOf, machineOf } from './support/machine.ts';
 
 const nested = (levels) => (levels === 0 ? 0 : [nested(levels - 1)]);
 const withExtra = (value) => Object.assign(value, { extra: 1 });
@@ -75,7 +75,7 @@ describe.each(Object.entries(accepted))('%s', (_, [make, change]) => {
 
     const expected = make();
     change(expected);
-    machine.apply((state) => change(state.value));
+    machine.apply((state) => void change(state.value));
     expect([(await machine.restored()).state().value, machine.digest() === digest]).toStrictEqual([expected, false]);
   });
 });
@@ -196,13 +196,13 @@ describe('the state stops at 100 levels', () => {
   it('when a subtree moves down, but not when it moves up', () => {
     const machine = machineOf({ deep: nested(99), box: {} });
     expect(() => machine.apply((state) => void (state.box.deep = state.deep))).toThrow('state.box.deep.0');
-    machine.apply((state) => void (state.box.deep = state.deep[0]));
+    machine.apply((state) => void (state.box.deep = state.deep.pop()));
   });
 });
 
-it('a state that doubles by sharing is stopped while its digest can still be computed', () => {
+it('in the first edition, a state that doubles by sharing is stopped while its digest can still be computed', () => {
   const double = (state) => void (state.a = [state.a, state.a]);
-  expect(timesAccepted(machineOf({ a: [] }), double, 'is too large')).toBeLessThan(21);
+  expect(timesAccepted(legacyMachineOf({ a: [] }), double, 'is too large')).toBeLessThan(21);
 });
 
 it('a very wide value is stored', async () => {
@@ -255,27 +255,23 @@ it('a handler can print the state', () => {
 
 it('the work of a command does not depend on the size of the collections that it changes', () => {
   const workAt = (size) => {
-    const entries = Array.from({ length: size }, (_, n) => [`k${n}`, { n }]);
-    const collections = { map: new Map(entries), object: Object.fromEntries(entries), list: entries };
+    const entries = () => Array.from({ length: size }, (_, n) => [`k${n}`, { n }]);
+    const collections = { map: new Map(entries()), object: Object.fromEntries(entries()), list: entries() };
     const machine = machineOf({ ...collections, set: new Set(collections.map.keys()) });
     const command = (key) => (state) => {
       state.map.get(key).n++;
       state.map.delete(key);
       state.map.set(`${key}!`, state.list.pop());
+      state.list.shift();
       state.object[key].n++;
       state.set.delete(key);
     };
-    // The first change after a start copies each collection.
-    machine.apply(command('k0'));
-    const spies = [
-      vi.spyOn(Map.prototype, 'get'),
-      vi.spyOn(Set.prototype, 'add'),
-      vi.spyOn(WeakSet.prototype, 'delete'),
-    ];
+    const spies = [vi.spyOn(Map.prototype, 'get'), vi.spyOn(Set.prototype, 'add'), vi.spyOn(Object, 'getPrototypeOf')];
     machine.apply(command('k1'));
+    machine.digest();
     const calls = spies.map((spy) => spy.mock.calls.length);
     for (const spy of spies) spy.mockRestore();
     return calls;
   };
-  expect(workAt(5_000)).toEqual(workAt(5));
+  expect(workAt(5_000)).toEqual(workAt(100));
 });

@@ -9,12 +9,14 @@ export const wholeMachine = '';
 
 export function machineCodeOf(machine: AnyMachine): MachineCode {
   const parts = machine.raftHooks?.parts;
+  const editions = machine.raftHooks?.editions?.supported;
   const types = commandTypesOf(machine);
   const commandTypes = parts?.commandTypes ?? (types && { [wholeMachine]: types });
   return {
     applicationVersion: applicationVersionOf(machine),
     ...(parts && { parts: parts.supported }),
     ...(commandTypes && { commandTypes }),
+    ...(editions && { editions }),
   };
 }
 

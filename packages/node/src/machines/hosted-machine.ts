@@ -23,6 +23,7 @@ import {
   UnknownCommand,
   validateWith,
   wakeTimeOf,
+  wholeMachine,
 } from '@raft/base/helpers';
 import {
   type AppliedEntry,
@@ -138,6 +139,16 @@ export class HostedMachine {
     return this.#digest;
   }
 
+  get edition(): number {
+    return this.machine.raftHooks?.editions?.current(wholeMachine) ?? 1;
+  }
+
+  async raiseEdition(edition: number): Promise<void> {
+    await this.#undoPreview();
+    await this.call((machine) => machine.raftHooks?.editions?.raise(wholeMachine, edition));
+    this.#digest = undefined;
+  }
+
   checkDigest(): void {
     this.call(checkDigest);
   }
@@ -229,6 +240,11 @@ export class HostedMachine {
     return initial;
   }
 
+  async #undoPreview(): Promise<void> {
+    this.checks?.reading();
+    if (this.#initial !== undefined) await this.restore(Readable.from([await this.#initial]), { version: 1 });
+  }
+
   #answer(data: Packed): Packed | Promise<Packed> {
     const { values } = this.#codecs;
     const answer = this.machine.query(unpackRequest(data, values));
@@ -272,8 +288,7 @@ export class HostedMachine {
    */
   async raise(version: number, entry: EntryContext): Promise<void> {
     if (version <= this.version) return;
-    this.checks?.reading();
-    if (this.#initial !== undefined) await this.restore(Readable.from([await this.#initial]), { version: 1 });
+    await this.#undoPreview();
     const previousVersion = Math.max(1, this.version);
     this.version = version;
     if (version === previousVersion) return;

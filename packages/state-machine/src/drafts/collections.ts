@@ -1,28 +1,22 @@
 /** The methods of a drafted `Map` or `Set`. The built-in ones work only on the real thing. */
-import { type Draft, draftOf } from './draft.js';
+import { draftOf } from './draft.js';
+import { KeyedDraft } from './keyed-draft.js';
 
-type Methods = Readonly<Record<PropertyKey, unknown>>;
+export type Methods = Readonly<Record<PropertyKey, unknown>>;
 type Visitor = (value: unknown, key: unknown, collection: object) => void;
 
-function open(proxy: object): Draft {
+function open(proxy: object): KeyedDraft {
   const draft = draftOf(proxy);
-  if (draft === undefined) throw new TypeError('a method of a Map or Set in the state was called on something else');
+  if (!(draft instanceof KeyedDraft))
+    throw new TypeError('a method of a Map or Set in the state was called on something else');
   draft.scope.checkOpen();
   return draft;
 }
 
-/**
- * A loop over a map that the handler has not yet changed or descended into visits the keys that the map had at its start.
- * Logged commands depend on that: one that renames every key would otherwise never end.
- */
-function* keysAtStart(draft: Draft): Generator<unknown> {
-  for (const key of draft.access.keys(draft.base)) yield draft.viewOfKey(key);
-}
-
 /** Unlike a generator, and like the built-in iterators, the result can be continued after a `break`. */
-function iterate<T>(proxy: object, pick: (draft: Draft, key: unknown) => T): IterableIterator<T> {
+function iterate<T>(proxy: object, pick: (draft: KeyedDraft, key: unknown) => T): IterableIterator<T> {
   const draft = open(proxy);
-  const keys = draft.kind === 'map' && !draft.isWritten && !draft.hasChildren ? keysAtStart(draft) : draft.keys();
+  const keys = draft.keysOfLoop();
   const next = (): IteratorResult<T> => {
     draft.scope.checkOpen();
     const step = keys.next();
@@ -31,7 +25,7 @@ function iterate<T>(proxy: object, pick: (draft: Draft, key: unknown) => T): Ite
   return Object.assign(Object.create(Iterator.prototype), { next });
 }
 
-const valueAt = (draft: Draft, key: unknown): unknown => (draft.kind === 'map' ? draft.get(key) : key);
+const valueAt = (draft: KeyedDraft, key: unknown): unknown => (draft.kind === 'map' ? draft.get(key) : key);
 
 const common = {
   has(this: object, key: unknown): boolean {

@@ -1,6 +1,6 @@
 /**
  * A handler never holds an object of the state. It gets a proxy for each container that it reads, which records its changes
- * in a `Draft`, and a copy of each date and each array of bytes. So the state changes only in `commit`, and a command that
+ * in a `Draft`, and a copy of each date and each array of bytes. So the state changes only at the commit, and a command that
  * fails, or a query, has nothing to undo.
  */
 import { types } from 'node:util';
@@ -10,6 +10,8 @@ import { type ContainerKind, isObject } from '../values/kinds.js';
 /** What the drafts of one call of a handler share. */
 export interface Scope {
   readonly isStrict: boolean;
+  /** Whether the call has the rules of the first edition, under which old logs were written. */
+  readonly isLegacy: boolean;
   /** Throws once the handler has returned. */
   checkOpen(): void;
   /** The draft or the copy that stands for `stored`, which `parent` holds under `key`. */
@@ -18,6 +20,13 @@ export interface Scope {
   storedOf(view: object): object | undefined;
   /** The handler's copy of a stored date or of stored bytes, if it has one. */
   currentOf(stored: object): object | undefined;
+}
+
+/** Where a plan has met a value: under `key` of `parent`. The `key` of a root is its name. */
+export interface Place {
+  readonly plan: object;
+  readonly parent: Place | undefined;
+  readonly key: unknown;
 }
 
 /** Reading this property of a draft's proxy gives the draft. */
@@ -38,50 +47,38 @@ export function draftOf(value: unknown): Draft | undefined {
 }
 
 /** What the handler gets for a member of a draft. */
-function viewOf(member: unknown): unknown {
+export function viewOf(member: unknown): unknown {
   return isObject(member) && Draft.is(member) ? member.proxy : member;
 }
 
-/** The changes to one container, on one path from the root. The tables are made on first use, because most drafts are only read. */
-export class Draft {
+/** The changes to one container of the state. */
+export abstract class Draft<T extends object = object> {
   proxy!: object;
   readonly depth: number;
   readonly access: Access;
-  /** The length of an array. */
-  length: number;
-  isWritten = false;
-  /** Whether the handler has read a member that is a container. */
-  hasChildren = false;
+  /** Whether the handler has listed the keys of this object, as a spread does. */
+  isListed = false;
   /**
-   * The latest check that has met this draft, and what `commit` has made of it. Tables of these would cost more than the
+   * The latest check that has met this draft, and where the latest plan has. Tables of these would cost more than the
    * handler's search through a large collection.
    */
   checkedBy: object | undefined;
-  resolved: object | undefined;
-  /** By key of `base`, the value that was assigned, or the draft or copy of the stored one. */
-  values: Map<unknown, unknown> | undefined;
-  /** Keys of `base` that were deleted. One that is set again is also in `added`, which moves it to the end. */
-  removed: Set<unknown> | undefined;
-  added: Map<unknown, unknown> | undefined;
-  /** By key of `base` that is an object, its draft or copy. */
-  keyViews: Map<unknown, object> | undefined;
+  place: Place | undefined;
   readonly #parent: Draft | undefined;
-  readonly #key: unknown | undefined;
+  readonly #key: unknown;
 
+  /** The `key` of a root is its name. */
   constructor(
     readonly scope: Scope,
-    readonly base: object,
+    readonly base: T,
     readonly kind: ContainerKind,
-    /** Whether this is the only path to `base`, so that `commit` may change it in place. */
-    readonly isOwned: boolean,
-    parent?: Draft,
-    key?: unknown,
+    parent: Draft | undefined,
+    key: unknown,
   ) {
     this.#parent = parent;
     this.#key = key;
     this.depth = parent === undefined ? 0 : parent.depth + 1;
     this.access = access[kind];
-    this.length = kind === 'array' ? (base as unknown[]).length : 0;
   }
 
   /** Unlike `instanceof`, this runs no trap of a proxy. */
@@ -91,99 +88,27 @@ export class Draft {
 
   /** Where the container was when the handler read it. */
   get path(): unknown[] {
-    return this.#parent === undefined ? ['state'] : [...this.#parent.path, this.#key];
-  }
-
-  /** The size of a map or set. */
-  get size(): number {
-    return (this.base as Set<unknown>).size - (this.removed?.size ?? 0) + (this.added?.size ?? 0);
+    return [...(this.#parent?.path ?? []), this.#key];
   }
 
   get addedHoles(): number {
-    if (this.kind !== 'array') return 0;
-    const gained = (this.added?.size ?? 0) - (this.removed?.size ?? 0);
-    return Math.max(0, this.length - (this.base as unknown[]).length - gained);
+    return 0;
   }
 
-  has(given: unknown): boolean {
-    return this.added?.has(given) === true || this.#isStored(this.#storedKey(given));
-  }
-
-  get(given: unknown): unknown {
-    if (this.added?.has(given) === true) return this.added.get(given);
-    const key = this.#storedKey(given);
-    if (this.values?.has(key) === true) return viewOf(this.values.get(key));
-    if (!this.#isStored(key)) return undefined;
-    const stored = this.access.get(this.base, key);
-    if (!isObject(stored)) return stored;
-    const standIn = this.scope.standInFor(stored, this, key);
-    this.values ??= new Map();
-    this.values.set(key, standIn);
-    return viewOf(standIn);
-  }
-
-  set(given: unknown, value: unknown): void {
-    const key = this.#storedKey(given);
-    if (this.added?.has(given) === true || !this.#isStored(key)) {
-      this.added ??= new Map();
-      this.added.set(given, value);
-    } else {
-      if (Object.is(value, viewOf(this.#peek(key)))) return;
-      this.values ??= new Map();
-      this.values.set(key, value);
-    }
-    this.isWritten = true;
-  }
-
-  delete(given: unknown): boolean {
-    if (this.added?.delete(given) === true) return true;
-    const key = this.#storedKey(given);
-    if (!this.#isStored(key)) return false;
-    this.removed ??= new Set();
-    this.removed.add(key);
-    this.values?.delete(key);
-    this.keyViews?.delete(key);
-    this.isWritten = true;
-    return true;
-  }
-
-  /** The keys as the handler sees them. Like the iterator of a `Map`, it follows the changes that are made meanwhile. */
-  *keys(): Generator<unknown> {
-    for (const key of this.access.keys(this.base)) if (this.removed?.has(key) !== true) yield this.viewOfKey(key);
-    if (this.added !== undefined) yield* this.added.keys();
-  }
-
-  viewOfKey(key: unknown): unknown {
-    if (!isObject(key)) return key;
-    this.keyViews ??= new Map();
-    if (!this.keyViews.has(key)) this.keyViews.set(key, this.scope.standInFor(key, this, key));
-    return viewOf(this.keyViews.get(key));
-  }
-
+  abstract has(key: unknown): boolean;
+  abstract get(key: unknown): unknown;
+  abstract set(key: unknown, value: unknown): void;
+  /** The keys as the handler sees them. Those of an array come in any order. */
+  abstract keys(): Iterable<unknown>;
   /** All current entries. They hold drafts and stored objects, so they are not for the handler. */
-  *entries(): Generator<Entry> {
-    for (const key of this.access.keys(this.base)) {
-      if (this.removed?.has(key) !== true) yield [this.keyViews?.get(key) ?? key, this.#peek(key)];
-    }
-    if (this.added !== undefined) yield* this.added;
-  }
-
+  abstract entries(): Iterable<Entry>;
   /** Visits the entries that may differ from those of `base`. A stored object that is only their key is left out. */
-  forEachTouched(visit: (key: unknown, value: unknown) => void): void {
-    this.values?.forEach((value, key) => void visit(isObject(key) ? '…' : key, value));
-    this.keyViews?.forEach((standIn) => void visit(standIn, undefined));
-    this.added?.forEach((value, key) => void visit(key, value));
-  }
+  abstract forEachTouched(visit: (key: unknown, value: unknown) => void): void;
+}
 
-  #peek(key: unknown): unknown {
-    return this.values?.has(key) === true ? this.values.get(key) : this.access.get(this.base, key);
-  }
-
-  #isStored(key: unknown): boolean {
-    return this.access.has(this.base, key) && this.removed?.has(key) !== true;
-  }
-
-  #storedKey(given: unknown): unknown {
-    return isObject(given) ? (this.scope.storedOf(given) ?? given) : given;
-  }
+/** What the proxy of an array needs. */
+export interface ArrayDraft extends Draft {
+  readonly length: number;
+  resize(length: number): void;
+  deleteItem(index: number): void;
 }

@@ -1,8 +1,10 @@
-import { inspect } from 'node:util';
+import { getCallSites, inspect } from 'node:util';
 import { indexOf } from '../values/kinds.js';
 import { protoKey, unsupported } from '../values/problem.js';
 import { mapMethods, setMethods } from './collections.js';
-import { type Draft, draftKey } from './draft.js';
+import { type ArrayDraft, type Draft, draftKey } from './draft.js';
+import type { KeyedDraft } from './keyed-draft.js';
+import { listMethods } from './lists.js';
 
 type Name = string | symbol;
 
@@ -27,20 +29,34 @@ for (const { prototype } of [ObjectTarget, ArrayTarget]) {
 const objectTarget = new ObjectTarget();
 const arrayTarget = new ArrayTarget();
 
-export function proxyOf(draft: Draft): object {
-  if (draft.kind === 'array') return new Proxy(arrayTarget, new ArrayTraps(draft));
+export function proxyOfArray(draft: ArrayDraft): object {
+  return new Proxy(arrayTarget, new ArrayTraps(draft));
+}
+
+export function proxyOf(draft: KeyedDraft): object {
   return new Proxy(objectTarget, draft.kind === 'object' ? new ObjectTraps(draft) : new CollectionTraps(draft));
 }
 
-/** What no draft allows, and how each answers for a property that it does not have. */
-abstract class Traps implements ProxyHandler<object> {
-  readonly #own: Draft;
+/**
+ * Node's deep comparisons do not take the proxy of a `Map` or `Set` for one, and so find any two equal. The properties
+ * that they read first are also read by libraries whose comparisons work, so only the caller tells them apart.
+ */
+function rejectComparisonOf(draft: Draft): void {
+  if (draft.scope.isLegacy) return;
+  if (!getCallSites(8).some(({ scriptName }) => scriptName === 'node:internal/util/comparisons')) return;
+  const problem = 'is a proxy, which node:util and node:assert cannot compare';
+  throw unsupported(draft.path, problem, 'compare copy(value), with copy of @raft/state-machine');
+}
 
-  constructor(own: Draft) {
+/** What no draft allows, and how each answers for a property that it does not have. */
+abstract class Traps<D extends Draft> implements ProxyHandler<object> {
+  readonly #own: D;
+
+  constructor(own: D) {
     this.#own = own;
   }
 
-  protected get draft(): Draft {
+  protected get draft(): D {
     this.#own.scope.checkOpen();
     return this.#own;
   }
@@ -87,7 +103,7 @@ function descriptorOf(draft: Draft, key: unknown): PropertyDescriptor | undefine
   return draft.has(key) ? { value: draft.get(key), writable: true, enumerable: true, configurable: true } : undefined;
 }
 
-class ObjectTraps extends Traps {
+class ObjectTraps extends Traps<KeyedDraft> {
   protected read(name: Name): unknown {
     const { draft } = this;
     const value = draft.get(name);
@@ -113,6 +129,7 @@ class ObjectTraps extends Traps {
 
   ownKeys(): Name[] {
     const { draft } = this;
+    draft.isListed = true;
     if (draft.added === undefined) return [...draft.keys()] as Name[];
     // An object lists its integer keys first, in ascending order.
     return Reflect.ownKeys(Object.fromEntries(Array.from(draft.keys(), (key) => [key, true])));
@@ -123,12 +140,13 @@ class ObjectTraps extends Traps {
   }
 }
 
-class ArrayTraps extends Traps {
+class ArrayTraps extends Traps<ArrayDraft> {
   protected read(name: Name): unknown {
     const { draft } = this;
     if (name === 'length') return draft.length;
     const index = indexOf(name);
-    return index === undefined ? this.inherited(name) : draft.get(index);
+    if (index !== undefined) return draft.get(index);
+    return !draft.scope.isLegacy && Object.hasOwn(listMethods, name) ? listMethods[name] : this.inherited(name);
   }
 
   set(_: object, name: Name, value: unknown): boolean {
@@ -149,9 +167,12 @@ class ArrayTraps extends Traps {
     return index === undefined ? super.has(target, name) : this.draft.has(index);
   }
 
-  /** Leaves `undefined`, not a hole: logged commands have done so. */
-  deleteProperty(target: object, name: Name): boolean {
-    return name !== 'length' && this.set(target, name, undefined);
+  deleteProperty(_: object, name: Name): boolean {
+    if (name === 'length') return false;
+    const index = indexOf(name);
+    if (index === undefined) throw this.extraProperty(name);
+    this.draft.deleteItem(index);
+    return true;
   }
 
   ownKeys(): Name[] {
@@ -173,16 +194,15 @@ class ArrayTraps extends Traps {
       const advice = `an array holds up to ${maxArrayLength} items, so use a Map for large keys`;
       throw unsupported(draft.path, `cannot have the length ${length}`, advice);
     }
-    for (let index = length; index < draft.length; index++) draft.delete(index);
-    draft.length = length;
-    draft.isWritten = true;
+    draft.resize(length);
   }
 }
 
-class CollectionTraps extends Traps {
+class CollectionTraps extends Traps<KeyedDraft> {
   protected read(name: Name): unknown {
     const { draft } = this;
     if (name === 'size') return draft.size;
+    if (name === 'constructor' || name === Symbol.toStringTag) rejectComparisonOf(draft);
     const methods = draft.kind === 'map' ? mapMethods : setMethods;
     // Bound, because a handler may pass a method on, as in `ids.filter(state.known.has)`.
     if (Object.hasOwn(methods, name)) return (methods[name] as () => unknown).bind(draft.proxy);

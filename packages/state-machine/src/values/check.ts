@@ -16,7 +16,7 @@ export interface CheckOptions {
   /** Whether to reject an object that a snapshot keeps only in part. */
   readonly isStrict: boolean;
   /** The call whose drafts the value may contain. */
-  readonly scope?: Scope;
+  readonly scope?: Scope | 'running';
 }
 
 /**
@@ -101,7 +101,8 @@ class Check {
   }
 
   #visitDraft(draft: Draft, wasAsDeep: boolean, isRepeat: boolean): void {
-    if (draft.scope !== this.#options.scope) {
+    if (this.#options.scope === 'running') draft.scope.checkOpen();
+    else if (draft.scope !== this.#options.scope) {
       this.#fail('is a part of the state that another call has handed out', 'keep no state in outside variables');
     }
     this.#expand(draft.addedHoles);

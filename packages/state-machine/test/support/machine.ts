@@ -11,6 +11,13 @@ export const entry = (type, payload, version = 1) => ({
 
 /** A machine whose commands and queries are the functions that a test passes. */
 export function machineOf(initial, definition = {}) {
+  const machine = legacyMachineOf(initial, definition);
+  machine.raiseEdition();
+  return machine;
+}
+
+/** Like `machineOf`, in the first edition. */
+export function legacyMachineOf(initial, definition = {}) {
   const run = (state, handler) => handler(state);
   const { stateMachine } = defineStateMachine({ initial, commands: { run }, queries: { run }, ...definition }).create();
   const machine = {
@@ -25,6 +32,7 @@ export function machineOf(initial, definition = {}) {
       await other.stateMachine.restore([Buffer.from(text ?? (await machine.snapshot()))]);
       return other;
     },
+    raiseEdition: () => void stateMachine.raftHooks.editions.raise('', 2),
     stateMachine,
   };
   return machine;

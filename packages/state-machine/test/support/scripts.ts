@@ -118,3 +118,30 @@ function changesOf(target, value, { random, one, keyOfMap }) {
     () => Reflect.deleteProperty(target, name) && name in target,
   ];
 }
+
+/** Returns a handler that makes many changes to the arrays at the top of the state, and moves items between them. */
+export function listScriptOf(seed) {
+  return (state) => {
+    const random = randomOf(seed);
+    const lists = [[], ...Object.values(state).filter(Array.isArray)];
+    const items = () => Array.from({ length: random(3) }, () => (random(2) === 0 ? random(9) : { n: random(9) }));
+    const changes = [
+      (list) => list.shift(),
+      (list) => list.pop(),
+      (list) => list.unshift(...items()),
+      (list) => list.push(...items(), ...items()),
+      (list, at) => list.splice(at - random(3), random(4), ...items()),
+      (list, at) => list.splice(at, 0, ...lists[random(lists.length)].splice(random(3), 2)),
+      (list, at) => Reflect.set(list, at, items()),
+      (list, at) => delete list[at],
+      (list, at) => random(3) === 0 && Reflect.set(list, 'length', at),
+      (list, at) => typeof list[at]?.n === 'number' && list[at].n++,
+      (list, at) => [at in list, Object.keys(list), list.indexOf(list[at])],
+      (list) => [...list],
+    ];
+    return Array.from({ length: 1 + random(10) }, () => {
+      const list = lists[random(lists.length)];
+      return changes[random(changes.length)](list, random(list.length + 2));
+    });
+  };
+}

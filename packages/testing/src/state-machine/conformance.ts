@@ -4,7 +4,7 @@ import { malformedCases } from './malformed-cases.js';
 import { persistenceCases } from './persistence.js';
 import { Samples } from './samples.js';
 import { snapshotCases } from './snapshot-cases.js';
-import type { StateMachineSubject } from './subject.js';
+import { atLatestEdition, type StateMachineSubject } from './subject.js';
 import { textCases } from './text-cases.js';
 
 const timeoutMs = 60_000;
@@ -21,7 +21,9 @@ export function stateMachineConformance<C, R, Q, A>(
   runner: TestRunner = nodeTestRunner,
 ): void {
   const { describe } = runner;
-  const samples = new Samples(subject);
+  const samples = new Samples(
+    Object.assign(Object.create(subject), { create: atLatestEdition(() => subject.create()) }),
+  );
   describe('state machine', () => {
     const cases = {
       ...commandCases(samples),

@@ -4,7 +4,7 @@ import { jsonCodec } from '@raft/core';
 import type { Application } from '../simulator/model.js';
 import { runSeed } from '../simulator/run-seed.js';
 import { CheckedMachine, type TaggedCommand } from './machine.js';
-import type { StateMachineSubject } from './subject.js';
+import { atLatestEdition, type StateMachineSubject } from './subject.js';
 import { SubjectWorkload } from './workload.js';
 
 export interface SimulateOptions<C, R, Q, A> {
@@ -63,8 +63,8 @@ const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries'
  */
 export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>): Promise<SimulateResult> {
   const { stateMachine, previous, workload, seeds, from = 1, durationMs = 60_000, codec = jsonCodec<C>() } = options;
-  const subject: StateMachineSubject<C, R, Q, A> = { create: stateMachine, ...workload, codec };
-  const older = previous === undefined ? subject : { ...subject, create: previous };
+  const subject: StateMachineSubject<C, R, Q, A> = { create: atLatestEdition(stateMachine), ...workload, codec };
+  const older = previous === undefined ? subject : { ...subject, create: atLatestEdition(previous) };
   const deploys = previous === undefined ? { without: [...without, 'deploys'] } : { without, with: ['deploys'] };
   const plan = { safetyMs: durationMs, ...deploys, tuning: { snapshotThreshold: 25, trailingLogs: 10 } };
   const encode = (command: C): string => Buffer.from(encodeExactly(command, codec)).toString('base64');

@@ -1,3 +1,4 @@
+import { wholeMachine } from '@raft/base/helpers';
 import type { Codec, SnapshotContext, StateMachine } from '@raft/core';
 
 /** A state machine under test, with sample commands and queries. */
@@ -21,4 +22,14 @@ export interface StateMachineSubject<C, R, Q, A> {
 /** A cluster whose members all have this state machine's version. */
 export function contextOf({ version }: Pick<StateMachine, 'version'>): SnapshotContext {
   return { version: typeof version === 'number' && version > 1 ? version : 1 };
+}
+
+/** Makes instances as a new cluster has them at its first command, which is with the latest edition of their library. */
+export function atLatestEdition<M extends Pick<StateMachine<never>, 'raftHooks'>>(create: () => M): () => M {
+  return () => {
+    const machine = create();
+    const editions = machine.raftHooks?.editions;
+    void editions?.raise(wholeMachine, editions.supported[wholeMachine] ?? 1);
+    return machine;
+  };
 }

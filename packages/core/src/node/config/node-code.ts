@@ -80,10 +80,10 @@ export class NodeCode {
 }
 
 function commonCode(code: MachineCode, other: MachineCode): MachineCode {
-  const lower = (parts: PartVersions): PartVersions =>
+  const lower = (parts: PartVersions, others: PartVersions = {}): PartVersions =>
     Object.fromEntries(
       Object.entries(parts)
-        .map(([part, version]) => [part, Math.min(version, other.parts?.[part] ?? 0)] as const)
+        .map(([part, version]) => [part, Math.min(version, others[part] ?? 0)] as const)
         .filter(([, version]) => version > 0),
     );
   const shared = (table: CommandTypes): CommandTypes =>
@@ -92,7 +92,8 @@ function commonCode(code: MachineCode, other: MachineCode): MachineCode {
     );
   return {
     applicationVersion: Math.min(code.applicationVersion, other.applicationVersion),
-    ...(code.parts && { parts: lower(code.parts) }),
+    ...(code.parts && { parts: lower(code.parts, other.parts) }),
     ...(code.commandTypes && { commandTypes: shared(code.commandTypes) }),
+    ...(code.editions && { editions: lower(code.editions, other.editions) }),
   };
 }

@@ -29,6 +29,8 @@ interface Obstacle {
  * Keeps a command out of the log until every member can apply it: the cluster has reached its version, and no member lacks
  * its type. Such a command waits while this node catches up or the version is about to rise, as after a start. Later
  * commands wait behind it, which keeps their order.
+ *
+ * A command also waits for an edition that is about to rise, so that a new cluster's first command has the latest rules.
  */
 export class VersionGate<R> {
   private readonly held: { readonly call: ApplyCall<R>; readonly since: number }[] = [];
@@ -37,6 +39,8 @@ export class VersionGate<R> {
    * (Infinity until then).
    */
   private caughtUp = { term: -1, index: 0, at: Number.POSITIVE_INFINITY };
+  /** False once a command has waited for an edition in vain, so that no other is delayed. */
+  private awaitsEditions = true;
 
   constructor(private readonly parts: VersionGateParts<R>) {}
 
@@ -46,7 +50,7 @@ export class VersionGate<R> {
 
   /** False if the call may be proposed now. Otherwise it is later released or rejected. */
   holds(call: ApplyCall<R>): boolean {
-    if (this.held.length === 0 && this.isMet(call.needs)) return false;
+    if (this.held.length === 0 && this.isMet(call.needs) && !this.awaitsEdition(call.needs)) return false;
     this.held.push({ call, since: this.parts.clock.now() });
     this.poll();
     return true;
@@ -78,17 +82,25 @@ export class VersionGate<R> {
     return needs.version <= this.reached(needs.part) && this.parts.memberCodes.lackingType(needs).length === 0;
   }
 
+  private awaitsEdition(needs: number | CommandNeeds): boolean {
+    return typeof needs === 'object' && this.awaitsEditions && this.parts.memberCodes.mayRaiseEdition(needs.part);
+  }
+
   /**
    * Releases a held call for proposing, or rejects it. Returns false if it has to wait longer. `since` is when its wait
    * began.
    */
   private decide(call: ApplyCall<R>, since: number): boolean {
     const { calls, clock, release } = this.parts;
+    const waitedMs = clock.now() - Math.max(since, this.caughtUpAt());
     if (this.isMet(call.needs)) {
+      if (this.awaitsEdition(call.needs)) {
+        if (waitedMs < riseMs) return false;
+        this.awaitsEditions = false;
+      }
       release(call);
       return true;
     }
-    const waitedMs = clock.now() - Math.max(since, this.caughtUpAt());
     if (waitedMs < 0) return false;
     const { isCertain, error } = this.obstacleTo(call.needs);
     if (!isCertain && waitedMs < riseMs) return false;

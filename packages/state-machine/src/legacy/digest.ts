@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { isObject } from './kinds.js';
+import { isObject } from '../values/kinds.js';
 
 /** Calls `emit` with a text that is equal for equal values, and depends on no library. */
 function walk(value: unknown, emit: (text: string) => void): void {

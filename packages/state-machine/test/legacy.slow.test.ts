@@ -1,8 +1,9 @@
+/** The first edition, with which old logs replay. */
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
-import { machineOf } from './support/machine.ts';
+import { legacyMachineOf as machineOf } from './support/machine.ts';
 import { scriptOf } from './support/scripts.ts';
 
 const initial = () => ({ a: [], b: new Map(), c: new Set() });

@@ -5,9 +5,11 @@
  * is copied. One that is known to have a single path is changed in place, so that the cost does not depend on its size. Both
  * give the same state, so members need not agree on what they know.
  */
+
+import { draftOf, type Scope } from '../drafts/draft.js';
 import { mapContainer } from '../values/copy.js';
 import { copyLeaf, isObject, kindOf, type Leaf } from '../values/kinds.js';
-import { type Draft, draftOf, type Scope } from './draft.js';
+import type { LegacyDraft } from './draft.js';
 
 type Members = ReadonlyMap<unknown, unknown>;
 
@@ -40,7 +42,8 @@ class Plan {
   /** What the state is to hold for a value of the handler. An object that the handler has made is copied, as it may keep it. */
   readonly resolve = (value: unknown): unknown => {
     if (!isObject(value)) return value;
-    const draft = draftOf(value);
+    // The check has rejected the drafts of other calls.
+    const draft = draftOf(value) as LegacyDraft | undefined;
     const known = draft === undefined ? this.#resolved.get(value) : draft.resolved;
     if (known !== undefined) {
       this.#owned.delete(known);
@@ -61,7 +64,7 @@ class Plan {
     return this.#scope.storedOf(value) ?? copyLeaf(value as Leaf);
   }
 
-  #resolveDraft(draft: Draft): object {
+  #resolveDraft(draft: LegacyDraft): object {
     const { base, access } = draft;
     const newKeys = this.#resolveChanged(draft.keyViews, (key) => key);
     const values = this.#resolveChanged(draft.values, (key) => access.get(base, key));
@@ -94,7 +97,7 @@ class Plan {
     return changed;
   }
 
-  #copy({ base, access }: Draft, newKeys: Members | undefined): object {
+  #copy({ base, access }: LegacyDraft, newKeys: Members | undefined): object {
     const copy = access.empty(base);
     for (const key of access.keys(base)) {
       const value = access.get(base, key);
