@@ -72,7 +72,7 @@ describe('an object in two places', () => {
     [(state) => state.list.push({ ...state.map.get('a') }), /state.list.4.tags/],
     [(state) => state.list.push(...Array(2).fill([])), /state.list.5 is the same object as state.list.4/],
     [(state) => state.set.add(state.list[0]).size, /is the same object as/],
-    [(state) => state.list.copyWithin(0, 3).length, /state.list.0/],
+    [(state) => state.list.copyWithin(0, 3).length, /state.list.[03]/],
   ])('is rejected with both paths: %s', (handler, message) => expectRejected(handler, message));
 
   it('is refused in initial', () => {

@@ -6,6 +6,7 @@
 import { types } from 'node:util';
 import { type Access, access, type Entry } from '../values/containers.js';
 import { type ContainerKind, isObject } from '../values/kinds.js';
+import type { Place } from './plan.js';
 
 /** What the drafts of one call of a handler share. */
 export interface Scope {
@@ -20,13 +21,6 @@ export interface Scope {
   storedOf(view: object): object | undefined;
   /** The handler's copy of a stored date or of stored bytes, if it has one. */
   currentOf(stored: object): object | undefined;
-}
-
-/** Where a plan has met a value: under `key` of `parent`. The `key` of a root is its name. */
-export interface Place {
-  readonly plan: object;
-  readonly parent: Place | undefined;
-  readonly key: unknown;
 }
 
 /** Reading this property of a draft's proxy gives the draft. */

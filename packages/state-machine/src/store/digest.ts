@@ -5,7 +5,7 @@
  * The hash depends on the state alone. Members compare it, so it must never change.
  */
 import { crc32 } from 'node:zlib';
-import type { Change } from '../drafts/plan.js';
+import type { Change } from '../drafts/changes.js';
 import { access, entriesOf } from '../values/containers.js';
 import { type ContainerKind, isObject, kindOf } from '../values/kinds.js';
 import { Sum } from './marks.js';
@@ -88,10 +88,10 @@ export function hashOfEntry(kind: ContainerKind, key: unknown, value: unknown): 
 
 function sumOf(container: object, kind: ContainerKind): number {
   const before = steps;
-  const sum =
-    kind === 'array'
-      ? sumOfRange(container as unknown[], 0, (container as unknown[]).length)
-      : sumOfEntries(container, kind, access[kind].keys(container));
+  let sum = 0;
+  if (kind === 'array') sum = sumOfRange(container as unknown[], 0, (container as unknown[]).length);
+  else if (kind !== 'object') sum = sumOfEntries(container, kind, access[kind].keys(container));
+  else for (const name of Object.keys(container)) sum = (sum + hashOfEntry(kind, name, container[name as never])) | 0;
   if (steps - before > cheapSteps) {
     Sum.set(container, sum);
     steps = before;
@@ -120,7 +120,7 @@ function sumOfRange(list: readonly unknown[], from: number, to: number): number 
 function sumOfChanged(change: Change, isWritten: boolean): number {
   if (change.kind === 'leaf') return 0;
   if (change.kind !== 'array') return sumOfEntries(change.target, change.kind, change.keys);
-  const list = change.target as unknown[];
+  const list = change.target;
   const offset = isWritten ? change.offset : 0;
   const indexes = change.indexes.map((index) => index + offset);
   const ends = sumOfRange(list, 0, change.from + offset) + sumOfRange(list, change.to + offset, list.length);

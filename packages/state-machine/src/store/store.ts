@@ -74,10 +74,10 @@ export class TreeStore<S extends object> implements Store<S>, Roots<S> {
     if (hasOtherPaths) forgetSums([this.state, this.library]);
     for (const leaf of sharedLeaves) Shared.add(leaf);
     updateSums(changes, () => {
-      for (const { target, kind, write } of changes) {
-        if (write === undefined) continue;
-        for (const view of this.#views) view.keep(target, kind);
-        write();
+      for (const change of changes) {
+        if (!change.isWritten) continue;
+        for (const view of this.#views) view.keep(change.target, change.kind);
+        change.write();
       }
     });
     // Each command hashes what it has added, so that no digest has to catch up with many.
