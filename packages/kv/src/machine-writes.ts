@@ -9,6 +9,7 @@ import { type Fields, isObject, maxOperations, type Problem } from './checks/fie
 import { toWire } from './client/bytes.js';
 import { withCompleteGuards } from './client/lock-guard.js';
 import { plainValue, plainValueProblemOf } from './client/plain-value.js';
+import { withCurrentPaths } from './manual-paths.js';
 import { type TxnCommand, versionOf } from './protocol.js';
 import { conditionProblem, operationProblem } from './requests/command-checks.js';
 import type { KvStateMachine } from './state-machine.js';
@@ -123,7 +124,7 @@ export class MachineWrites implements MapWrites {
     } catch (error) {
       if (hasFailed || !(error instanceof CommandRejected)) throw error;
       const reason = { code: machineRejections.stepRejected, ofMap: error.reason };
-      throw new CommandRejected(`the map has rejected a step: ${error.message}`, reason);
+      throw new CommandRejected(`the map has rejected a step: ${withCurrentPaths(error.message)}`, reason);
     }
   }
 }

@@ -100,8 +100,8 @@ function invalidCall(cause: unknown): RaftError {
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG`, listing all problems of the definition
  */
-export function defineStateMachine<S extends object, C, Q = unknown, V = unknown>(
-  definition: Definition<S, C, Q, V>,
+export function defineStateMachine<S extends object, C, Q = unknown, V = unknown, Name extends string = string>(
+  definition: Definition<S, C, Q, V, Name>,
 ): DefinedStateMachine<C, Q, V> {
   const untyped = definition as AnyDefinition<S>;
   const schemas = (definition.schemas ?? {}) as SchemaTable;

@@ -9,6 +9,7 @@ import type {
   StateMachine,
 } from '@raft/core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
+import type { MapCondition, MapStep } from './effects/map-types.js';
 
 /** A command or a query, as the node gets it: the name of its handler, and its argument. */
 export interface Message {
@@ -16,7 +17,39 @@ export interface Message {
   readonly payload?: unknown;
 }
 
-export type Commands<S> = Record<string, (state: S, payload: never, entry: EntryContext) => unknown>;
+/** What a command can do beside changing its state. All of it commits together with the state, or none of it does. */
+export interface CommandTransaction<Payloads = Record<string, unknown>> {
+  /**
+   * Adds a step that writes to the map, as in `kv.transact`. The steps run in their order once the handler has returned. It
+   * needs the definition to be in the option `machines`.
+   */
+  add(step: MapStep): void;
+  /**
+   * Rejects the command with `RAFT_CONDITION_FAILED` unless this condition of `kv.txn` holds, such as a lock's `guard`. It
+   * concerns the map before the command's own steps.
+   */
+  require(condition: MapCondition): void;
+  /**
+   * Runs the command `name` of this definition once, after `ms` whole milliseconds of cluster time. With a `key`, the timer
+   * replaces the pending one of that key. No schema runs on the payload.
+   */
+  after<K extends keyof Payloads & string>(
+    ms: number,
+    name: K,
+    ...rest: Arguments<Payloads[K], { readonly key?: string | undefined }>
+  ): void;
+  /** Cancels the pending timer of this key, if there is one. */
+  cancel(key: string): void;
+}
+
+export type Commands<S, Name extends string = string> = {
+  readonly [K in Name]: (
+    state: S,
+    payload: never,
+    entry: EntryContext,
+    tx: CommandTransaction<Record<Name, unknown>>,
+  ) => unknown;
+};
 export type Queries<S> = Record<string, (state: S, payload: never) => unknown>;
 
 /** The type of a handler's second parameter; `undefined` if it has none, or does not declare it. */
@@ -32,11 +65,11 @@ type ResultOf<H> = H extends (...args: never[]) => infer R ? R : never;
 
 export type Schemas<C> = { readonly [K in keyof C]?: StandardSchemaV1<unknown, PayloadOf<C[K]>> };
 
-export interface Definition<S, C, Q, V> {
+export interface Definition<S, C, Q, V, Name extends string = string> {
   /** The state before the first command, at version 1. Never change it once it is deployed: use `migrate`. */
   readonly initial: S;
   /** Each changes `state` in place and returns the caller's result. If it throws, the command is rejected and nothing changes. */
-  readonly commands: C & Commands<S>;
+  readonly commands: C & Commands<S, Name>;
   /** Each reads `state` and returns an answer. */
   readonly queries?: Q & Queries<S>;
   /** By command, a synchronous Standard Schema (zod, valibot, …). It runs before the command is proposed, and its output is proposed. */

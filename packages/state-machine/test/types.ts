@@ -1,6 +1,6 @@
 import type { RaftNode } from '@raft/core';
 import { z } from 'zod';
-import { defineStateMachine, type Message } from '../src/index.js';
+import { type CommandTransaction, defineStateMachine, type Message } from '../src/index.js';
 
 declare const node: RaftNode<Message, unknown, Message, unknown>;
 
@@ -34,3 +34,33 @@ await client.read('add');
 defineStateMachine({ initial: {}, commands: { add: (_, n: bigint) => n }, schemas: { add: z.string() } });
 // @ts-expect-error there is no such command
 defineStateMachine({ initial: {}, commands: { add: () => 1 }, since: { sub: 1 } });
+
+const timed = defineStateMachine({
+  initial: { open: new Map<string, number>() },
+  commands: {
+    bid({ open }, item: string, _entry, tx) {
+      tx.after(1, 'end', { item }, { key: item });
+      tx.add({ type: 'push', queue: 'q', value: open.get(item), delayMs: 1 });
+      // @ts-expect-error there is no such command
+      tx.after(1, 'ends', { item });
+      // @ts-expect-error a push has no such option
+      tx.add({ type: 'push', queue: 'q', value: 1, delay: 1 });
+      // @ts-expect-error a step must write
+      tx.add({ type: 'get', key: 'k' });
+      return open.size;
+    },
+    extend(_state, item: string, _entry, tx: CommandTransaction<{ end: { item: string }; sweep: undefined }>) {
+      tx.after(1, 'end', { item });
+      tx.after(1, 'sweep');
+      // @ts-expect-error the payload has the wrong type
+      tx.after(1, 'end', item);
+    },
+    end: ({ open }, { item }: { item: string }) => open.delete(item),
+    sweep: (_state, _, _entry, tx) => tx.after(1, 'sweep'),
+  },
+}).client(node);
+
+(await timed.apply('bid', 'vase')).value satisfies number;
+await timed.apply('sweep');
+// @ts-expect-error the payload has the wrong type
+await timed.apply('end', 'vase');

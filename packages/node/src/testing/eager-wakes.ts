@@ -14,10 +14,16 @@ const mostRepeats = 1_000;
 export class EagerWakes extends MapWithMachines {
   #served: number | undefined;
   #repeats = 0;
+  /** The repetitions in which a definition ran timers. They always make progress, so they have no limit. */
+  #ofTimers = 0;
+
+  get #mostRepeats(): number {
+    return mostRepeats + this.#ofTimers;
+  }
 
   /** Whether the last wake-up has left work that is due. */
   get isBehind(): boolean {
-    return this.#served !== undefined && this.#repeats < mostRepeats && super.nextWakeTime() === this.#served;
+    return this.#served !== undefined && this.#repeats < this.#mostRepeats && super.nextWakeTime() === this.#served;
   }
 
   override nextWakeTime(): number | undefined {
@@ -27,7 +33,9 @@ export class EagerWakes extends MapWithMachines {
 
   override onWake(entry: EntryContext): Promise<void> {
     const time = super.nextWakeTime();
-    this.#repeats = time === this.#served ? Math.min(mostRepeats, this.#repeats + 1) : 1;
+    if (time !== this.#served) this.#ofTimers = 0;
+    if (this.hasTimersAt(entry.clusterTime)) this.#ofTimers++;
+    this.#repeats = time === this.#served ? Math.min(this.#mostRepeats, this.#repeats + 1) : 1;
     this.#served = time;
     return super.onWake(entry);
   }

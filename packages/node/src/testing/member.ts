@@ -1,4 +1,4 @@
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { type Logger, MemoryNetwork, memoryStorage, memoryTransport, RaftNode, silentLogger } from '@raft/core';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '@raft/kv';
 import type { EagerWakes } from './eager-wakes.js';
 import type { VirtualTime } from './virtual-time.js';
@@ -11,12 +11,22 @@ export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
  */
 const tickMs = 3_600_000;
 
+/** A test cluster has no log. The failure of a timer has no caller either, so it becomes a warning of the process. */
+const logger: Logger = {
+  ...silentLogger,
+  error({ command, err }, message) {
+    if (command !== undefined) process.emitWarning(message, { type: 'RaftTimerWarning', detail: Object(err).stack });
+  },
+  child: () => logger,
+};
+
 /** Starts a real node that is the only member of its cluster. The start takes a few ticks of virtual time. */
 export async function startMember(time: VirtualTime, stateMachine: EagerWakes): Promise<Member> {
   const member = new RaftNode({
     nodeId: 'test',
     peers: [{ id: 'test', address: 'memory', port: 1 }],
     stateMachine,
+    logger,
     storage: memoryStorage(),
     transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
     clock: {
