@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError, type StateMachine } from '@raft/core';
 import { canonical } from '../linearizability/canonical.js';
 import type { StateMachineSubject } from './subject.js';
 
@@ -17,13 +17,15 @@ export async function answerOf<Q, A>(machine: Queried<Q, A>, query: Q): Promise<
   }
 }
 
-/** The results of all sample queries as one text: the observable state. */
+/** The observable state as one text: the results of all sample queries, and a hash of a definition's steps. */
 export async function answersOf<C, R, Q, A>(
-  machine: Queried<Q, A>,
+  machine: Queried<Q, A> & Pick<StateMachine<C>, 'raftHooks'>,
   { queries }: Pick<StateMachineSubject<C, R, Q, A>, 'queries'>,
 ): Promise<string> {
   const answers: string[] = [];
   for (const query of queries) answers.push(`${canonical(query)} → ${canonical(await answerOf(machine, query))}`);
+  const effects = machine.raftHooks?.effectsHash?.() ?? 0;
+  if (effects !== 0) answers.push(`the hash of all steps and failed timers → ${effects}`);
   return answers.join('\n');
 }
 

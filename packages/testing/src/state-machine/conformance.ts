@@ -2,6 +2,7 @@ import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import { commandCases } from './command-cases.js';
 import { malformedCases } from './malformed-cases.js';
 import { persistenceCases } from './persistence.js';
+import { withRecordedSteps } from './recorded-steps.js';
 import { Samples } from './samples.js';
 import { snapshotCases } from './snapshot-cases.js';
 import { atLatestEdition, type StateMachineSubject } from './subject.js';
@@ -22,7 +23,7 @@ export function stateMachineConformance<C, R, Q, A>(
 ): void {
   const { describe } = runner;
   const samples = new Samples(
-    Object.assign(Object.create(subject), { create: atLatestEdition(() => subject.create()) }),
+    Object.assign(Object.create(subject), { create: withRecordedSteps(atLatestEdition(() => subject.create())) }),
   );
   describe('state machine', () => {
     const cases = {

@@ -24,7 +24,15 @@ export interface TaggedCommand {
 export interface Applied<C, R, Q, A> {
   readonly index: number;
   readonly version: number;
+  readonly clusterTime: number;
   applyTo(machine: StateMachine<C, R, Q, A>): unknown;
+}
+
+/** What all nodes of one run share. */
+export interface Observer<C, R, Q, A> {
+  applied(entry: Applied<C, R, Q, A>): void;
+  /** No wake time after this cluster time is served. No entry that was applied when it was set is later. */
+  readonly wakesUntil: number;
 }
 
 interface Header {
@@ -54,7 +62,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     private readonly run: SimulatedProcess,
     private readonly subject: StateMachineSubject<C, R, Q, A>,
     private readonly decode: (tagged: TaggedCommand) => C,
-    private readonly onApplied: (entry: Applied<C, R, Q, A>) => void,
+    private readonly observer: () => Observer<C, R, Q, A>,
   ) {
     this.inner = subject.create();
     const { inner } = this;
@@ -71,16 +79,18 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   }
 
   nextWakeTime(): number | undefined {
-    return this.inner.nextWakeTime?.();
+    const time = this.inner.nextWakeTime?.();
+    return time !== undefined && time > this.observer().wakesUntil ? undefined : time;
   }
 
   onWake(entry: EntryContext): Promise<void> {
     return this.control(entry, (machine) => machine.onWake?.(entry));
   }
 
-  private async control({ index, version }: EntryContext, applyTo: Applied<C, R, Q, A>['applyTo']): Promise<void> {
+  private async control(entry: EntryContext, applyTo: Applied<C, R, Q, A>['applyTo']): Promise<void> {
+    const { index, version, clusterTime } = entry;
     if (this.run.dead) return new Promise(() => {});
-    this.onApplied({ index, version, applyTo });
+    this.observer().applied({ index, version, clusterTime, applyTo });
     await applyTo(this.inner);
     this.lastIndex = index;
     this.chain = Math.imul(this.chain ^ index, 0x9e3779b1) ^ hashOf(await answersOf(this.inner, this.subject));
@@ -88,7 +98,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   }
 
   async apply({ command: tagged, ...entry }: AppliedEntry<TaggedCommand>): Promise<R> {
-    const { index, version = 1 } = entry;
+    const { index, version = 1, clusterTime } = entry;
     const { host, run } = this;
     host.crashPoint('beforeApply');
     if (run.dead) return new Promise(() => {});
@@ -96,7 +106,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     if (delay > 0) await new Promise<void>((resolve) => host.post(run, delay, resolve));
     const applyTo = (machine: StateMachine<C, R, Q, A>): R | Promise<R> =>
       machine.apply({ ...entry, command: this.decode(tagged) });
-    this.onApplied({ index, version, applyTo });
+    this.observer().applied({ index, version, clusterTime, applyTo });
     let refusal: CommandRejected | null = null;
     let result: R | undefined;
     try {

@@ -4,6 +4,7 @@ import { jsonCodec } from '@raft/core';
 import type { Application } from '../simulator/model.js';
 import { runSeed } from '../simulator/run-seed.js';
 import { CheckedMachine, type TaggedCommand } from './machine.js';
+import { withRecordedSteps } from './recorded-steps.js';
 import { atLatestEdition, type StateMachineSubject } from './subject.js';
 import { SubjectWorkload } from './workload.js';
 
@@ -59,12 +60,15 @@ const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries'
  * Compares the nodes with each other (non-determinism), before and after each snapshot, and finally with a fault-free
  * replay (lost or duplicated updates). The same seed gives the same run.
  *
+ * A definition's timers run. Its steps and conditions are compared between the nodes, but there is no map to run or reject them.
+ *
  * Your state machine must not wait for real timers or I/O, which do not advance in virtual time.
  */
 export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>): Promise<SimulateResult> {
   const { stateMachine, previous, workload, seeds, from = 1, durationMs = 60_000, codec = jsonCodec<C>() } = options;
-  const subject: StateMachineSubject<C, R, Q, A> = { create: atLatestEdition(stateMachine), ...workload, codec };
-  const older = previous === undefined ? subject : { ...subject, create: atLatestEdition(previous) };
+  const prepared = (create: typeof stateMachine): typeof stateMachine => withRecordedSteps(atLatestEdition(create));
+  const subject: StateMachineSubject<C, R, Q, A> = { create: prepared(stateMachine), ...workload, codec };
+  const older = previous === undefined ? subject : { ...subject, create: prepared(previous) };
   const deploys = previous === undefined ? { without: [...without, 'deploys'] } : { without, with: ['deploys'] };
   const plan = { safetyMs: durationMs, ...deploys, tuning: { snapshotThreshold: 25, trailingLogs: 10 } };
   const encode = (command: C): string => Buffer.from(encodeExactly(command, codec)).toString('base64');
@@ -78,9 +82,7 @@ export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>)
       },
       snapshotsMayDiffer: true,
       machine: (host, run) =>
-        new CheckedMachine(host, run, run.applicationVersion > 1 ? subject : older, decode, (entry) =>
-          clients.applied(entry),
-        ),
+        new CheckedMachine(host, run, run.applicationVersion > 1 ? subject : older, decode, () => clients),
     };
   };
   const failures: SimulatedFailure[] = [];

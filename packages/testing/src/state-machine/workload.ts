@@ -14,6 +14,7 @@ const restoreEvery = 25;
 export class SubjectWorkload<C, R, Q, A> implements Workload {
   pending = 0;
   calls = 0;
+  wakesUntil = Number.POSITIVE_INFINITY;
   private nextId = 1;
   private stopped = false;
   private readonly rng: Rng;
@@ -40,6 +41,8 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
 
   stop(): void {
     this.stopped = true;
+    // The last checks need a log that stands still, which a recurring timer would never allow.
+    this.wakesUntil = this.log.values().reduce((latest, { clusterTime }) => Math.max(latest, clusterTime), 0);
   }
 
   burst(count: number, host = this.someHost()): void {
