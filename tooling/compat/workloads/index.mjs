@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { bank } from './bank.mjs';
+import { effects } from './effects.mjs';
 import { freeStops } from './free-stops.mjs';
 import { jobs } from './jobs.mjs';
 import { keptIds } from './kept-ids.mjs';
@@ -39,6 +40,7 @@ export const workloads = {
   freeStops,
   latestResults,
   keptIds,
+  effects,
 };
 
 /**
