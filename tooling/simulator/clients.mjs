@@ -1,8 +1,9 @@
 import { Bank } from './bank.mjs';
+import { Callers } from './callers.mjs';
 import { Holders } from './holders.mjs';
 import { Jobs } from './jobs.mjs';
 import { Pipelines } from './pipelines.mjs';
-import { clusterError, Process } from './process.mjs';
+import { Process } from './process.mjs';
 import { Watcher } from './watcher.mjs';
 
 /** @typedef {import('./kv.mjs').Host} Host */
@@ -10,16 +11,13 @@ import { Watcher } from './watcher.mjs';
 const pollMs = 500;
 
 /** The workload: a bank, watchers, holders of leases and locks, jobs, and clients that pipeline their commands. */
-export class Clients {
-  pending = 0;
-  calls = 0;
+export class Clients extends Callers {
   /** @type {Bank} */
   bank;
   /** @type {Jobs} */
   jobs;
   /** @type {Watcher[]} */
   watchers;
-  #isStopped = false;
   #isLimited = false;
   /** @type {WeakMap<import('./kv.mjs').SimulatedProcess, Process>} */
   #processes = new WeakMap();
@@ -29,9 +27,8 @@ export class Clients {
    * @param {Clients} [lost] The clients of the cluster that this one is made from. They keep the numbers that it gave them.
    */
   constructor(world, oracle, lost) {
-    this.world = world;
+    super(world);
     this.oracle = oracle;
-    this.rng = world.rng.stream('clients');
     this.bank = new Bank(oracle, lost?.bank);
     this.holders = new Holders(oracle);
     this.jobs = new Jobs(oracle, lost?.jobs);
@@ -43,23 +40,16 @@ export class Clients {
     this.maxChanges = this.rng.pick([10, 60, 200]);
   }
 
+  /** @override */
   start() {
-    for (let client = 0; client < this.world.plan.clients; client++) this.#next(client);
+    super.start();
     this.#poll();
-  }
-
-  stop() {
-    this.#isStopped = true;
-  }
-
-  /** @param {number} count @param {Host | null} [host] */
-  burst(count, host = this.#someHost()) {
-    if (host !== null) for (let i = 0; i < count; i++) this.write(0, host, () => {});
   }
 
   /** @param {number} _client @param {Host} host @param {() => void} then */
   write(_client, host, then, timeoutMs = this.rng.scaled(300, 8_000)) {
-    this.#call(host, then, 'ok', async (process) => {
+    const process = this.#processOf(host);
+    this.call(host, then, 'ok', async () => {
       if (this.#isLimited) return this.bank.transfer(process, timeoutMs);
       await process.kv.limitHistory({ maxChanges: this.maxChanges }, { timeoutMs });
       this.#isLimited = true;
@@ -68,7 +58,8 @@ export class Clients {
 
   /** @param {number} _client @param {Host} host @param {() => void} then */
   read(_client, host, then, timeoutMs = this.rng.scaled(300, 8_000)) {
-    this.#call(host, then, 'reads', (process) => this.bank.read(process, timeoutMs, !this.#isStopped));
+    const process = this.#processOf(host);
+    this.call(host, then, 'reads', () => this.bank.read(process, timeoutMs, !this.isStopped));
   }
 
   verdict() {
@@ -81,36 +72,18 @@ export class Clients {
   #poll() {
     this.world.schedule(pollMs, () => {
       for (const watcher of this.watchers) {
-        const host = this.#someHost();
+        const host = this.someHost();
         if (host?.isMember && !host.isPaused) watcher.poll(this.#processOf(host));
       }
-      const process = !this.#isStopped && this.rng.chance(0.3) ? this.#follower() : null;
+      const process = !this.isStopped && this.rng.chance(0.3) ? this.#follower() : null;
       if (process !== null) void this.pipelines.run(process);
       this.#poll();
     });
   }
 
   #follower() {
-    const host = this.#someHost();
+    const host = this.someHost();
     return host === null || host.leads || host.isPaused ? null : this.#processOf(host);
-  }
-
-  /** @param {number} client */
-  #next(client) {
-    const { world, rng } = this;
-    world.schedule(rng.exponential(world.plan.thinkMs), () => {
-      if (this.#isStopped) return;
-      const host = this.#someHost();
-      const again = () => this.#next(client);
-      if (host === null) again();
-      else if (rng.chance(world.plan.readShare)) this.read(client, host, again);
-      else this.write(client, host, again);
-    });
-  }
-
-  #someHost() {
-    const up = this.world.hosts.filter((host) => host.isUp && host.harm === null);
-    return up.length === 0 ? null : this.rng.pick(up);
   }
 
   /** @param {Host} host */
@@ -122,30 +95,5 @@ export class Clients {
     this.holders.start(process);
     this.jobs.start(process);
     return process;
-  }
-
-  /** @param {Host} host @param {() => void} then @param {'ok' | 'reads'} counter @param {(process: Process) => Promise<void>} call */
-  #call(host, then, counter, call) {
-    const { world } = this;
-    const process = this.#processOf(host);
-    const finish = () => {
-      host.waiting.delete(finish);
-      this.pending--;
-      then();
-    };
-    /** @param {'ok' | 'reads' | 'failed' | 'indeterminate'} outcome */
-    const settle = (outcome) => {
-      if (process.run.dead) return;
-      world.coverage[outcome]++;
-      finish();
-    };
-    this.calls++;
-    this.pending++;
-    host.waiting.add(finish);
-    world.touch(host, process.run);
-    call(process).then(
-      () => settle(counter),
-      (error) => settle(clusterError(error).indeterminate ? 'indeterminate' : 'failed'),
-    );
   }
 }

@@ -1,4 +1,5 @@
 /** The map and its recipes on the simulator: `npm run sim -- --application tooling/simulator/kv.mjs`. */
+import { KvStateMachine } from '@raft/kv';
 import { Clients } from './clients.mjs';
 import { Machine } from './machine.mjs';
 import { Oracle } from './oracle.mjs';
@@ -25,5 +26,11 @@ export const application = {
     workloads.set(world.coverage, clients);
     return clients;
   },
-  machine: (host, run) => new Machine(host, run, /** @type {Clients} */ (workloads.get(host.world.coverage)).oracle),
+  machine: (host, run) =>
+    new Machine(
+      host,
+      run,
+      /** @type {Clients} */ (workloads.get(host.world.coverage)).oracle,
+      KvStateMachine.ownedByNode(),
+    ),
 };

@@ -1,44 +1,50 @@
 import { crc32 } from 'node:zlib';
-import { KvStateMachine } from '@raft/kv';
 
 /** @typedef {import('@raft/core').EntryContext} EntryContext */
 
 const headerBytes = 16;
 
-/** The map, which reports every entry to the simulator's invariants and to the oracle. */
+/**
+ * The map, alone or with other state machines. It reports every entry to the simulator's invariants and to the oracle.
+ * @template {import('@raft/kv').KvStateMachine | import('./definition.mjs').MapWithMachines} [M=import('@raft/kv').KvStateMachine]
+ */
 export class Machine {
-  map = KvStateMachine.ownedByNode();
-  version = this.map.version;
   lastIndex = 0;
   /** A hash of all results and digests so far. */
   chain = 0;
   restores = 0;
   concurrentSnapshot = true;
-  versionOf = this.map.versionOf.bind(this.map);
-  query = this.map.query.bind(this.map);
-  openWatch = this.map.openWatch.bind(this.map);
-  nextWakeTime = this.map.nextWakeTime.bind(this.map);
-  digest = this.map.digest.bind(this.map);
-  /** Its entry is reported by `onClock`, which follows. */
-  onVersionChange = this.map.onVersionChange.bind(this.map);
-  /** @type {import('@raft/base/helpers').MachineHooks} */
-  raftHooks = {
-    leastVersion: this.map.raftHooks.leastVersion ?? 1,
-    onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)),
-  };
 
-  /** @param {import('./kv.mjs').Host} host @param {import('./kv.mjs').SimulatedProcess} run @param {import('./oracle.mjs').Oracle} oracle */
-  constructor(host, run, oracle) {
+  /**
+   * @param {import('./kv.mjs').Host} host @param {import('./kv.mjs').SimulatedProcess} run
+   * @param {{ applied(entry: EntryContext, isWake: boolean, map: M): void, restored(index: number, map: M): void }} oracle
+   * @param {M} map
+   */
+  constructor(host, run, oracle, map) {
     this.host = host;
     this.run = run;
     this.oracle = oracle;
+    this.map = map;
+    this.version = map.version;
+    this.versionOf = map.versionOf.bind(map);
+    this.query = map.query.bind(map);
+    this.openWatch = map.openWatch.bind(map);
+    this.nextWakeTime = map.nextWakeTime.bind(map);
+    this.digest = map.digest.bind(map);
+    /** Its entry is reported by `onClock`, which follows. */
+    this.onVersionChange = map.onVersionChange.bind(map);
+    /** @type {import('@raft/base/helpers').MachineHooks} */
+    this.raftHooks = {
+      leastVersion: map.raftHooks.leastVersion ?? 1,
+      onClock: (entry) => this.#step(entry, true, () => map.raftHooks.onClock?.(entry)),
+    };
   }
 
   /** @param {import('@raft/core').AppliedEntry<import('@raft/kv').KvCommand>} entry */
   apply(entry) {
     const { host, run } = this;
     host.crashPoint('beforeApply');
-    const apply = () => this.#step(entry.index, false, () => this.map.apply(entry));
+    const apply = () => this.#step(entry, false, () => this.map.apply(entry));
     const delayMs = host.applyDelay();
     return delayMs > 0 ? new Promise((resolve) => host.post(run, delayMs, () => resolve(null))).then(apply) : apply();
   }
@@ -46,7 +52,8 @@ export class Machine {
   /** @param {EntryContext} entry */
   onWake(entry) {
     this.host.world.coverage.wakes++;
-    this.#step(entry.index, true, () => this.map.onWake(entry));
+    // A wake-up of the map with one definition is complete when it returns its promise.
+    return this.#step(entry, true, () => this.map.onWake(entry));
   }
 
   state() {
@@ -56,7 +63,8 @@ export class Machine {
   snapshot() {
     const header = Buffer.alloc(headerBytes);
     header.writeDoubleLE(this.chain, header.writeDoubleLE(this.lastIndex));
-    return this.#stream(header, this.map.snapshot());
+    const rest = this.map.snapshot();
+    return rest instanceof Promise ? rest.then((blocks) => this.#stream(header, blocks)) : this.#stream(header, rest);
   }
 
   /** @param {AsyncIterable<Uint8Array>} snapshot @param {import('@raft/core').SnapshotContext} [context] */
@@ -83,8 +91,9 @@ export class Machine {
     }
   }
 
-  /** @template T @param {number} index @param {boolean} isWake @param {() => T} change */
-  #step(index, isWake, change) {
+  /** @template T @param {EntryContext} entry @param {boolean} isWake @param {() => T} change */
+  #step(entry, isWake, change) {
+    const { index } = entry;
     let outcome = 'rejected';
     try {
       const result = change();
@@ -96,7 +105,7 @@ export class Machine {
       if (!this.run.dead) {
         this.host.world.coverage.applies++;
         this.host.watch.restored(this);
-        this.oracle.applied(index, isWake, this.map);
+        this.oracle.applied(entry, isWake, this.map);
         this.host.crashPoint('afterApply');
       }
     }

@@ -32,8 +32,8 @@ export class Oracle {
     this.steps = [{ index, events: [], state: map.query({ type: 'range', limit: 10_000 }).entries }];
   }
 
-  /** @param {number} index @param {boolean} isWake @param {import('@raft/kv').KvStateMachine} map */
-  applied(index, isWake, map) {
+  /** @param {import('@raft/core').EntryContext} entry @param {boolean} isWake @param {import('@raft/kv').KvStateMachine} map */
+  applied({ index }, isWake, map) {
     if (index <= this.#last) return;
     this.#last = index;
     const state = map.query({ type: 'range', limit: 10_000 }).entries;
