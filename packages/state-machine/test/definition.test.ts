@@ -79,6 +79,16 @@ it('each of these states has another digest', () => {
     { 1: 1 },
   ];
   values.push(
+    new Set([1, 2]),
+    new Set([2, 1]),
+    [1, 2],
+    [2, 1],
+    [0, 1, 0, 0],
+    [0, 0, 1, 0],
+    { a: 1, b: 2 },
+    { a: 2, b: 1 },
+  );
+  values.push(
     new Map([[0, 1]]),
     new Map([[1, 1]]),
     [[], 1],

@@ -203,6 +203,23 @@ it.each([
   expect(machine.state()).toEqual({ list: [] });
 });
 
+it('draining a Set by its first member takes work in proportion to its size', () => {
+  const size = 1_000;
+  const machine = machineOf({ set: new Set(range(size)) });
+  const spy = vi.spyOn(Set.prototype, 'has');
+  const drained = machine.apply(({ set }) =>
+    range(size).map(() => {
+      const [first] = set;
+      set.delete(first);
+      return first;
+    }),
+  );
+  const lookUps = spy.mock.calls.length;
+  spy.mockRestore();
+  expect(lookUps).toBeLessThan(20 * size);
+  expect([drained, machine.state().set.size]).toEqual([range(size), 0]);
+});
+
 it('more items than a call can take as arguments are put before the stored ones', () => {
   const machine = machineOf({ list: [-1] });
   machine.apply(({ list }) => {

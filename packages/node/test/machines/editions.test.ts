@@ -83,6 +83,20 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
     }));
 });
 
+it('if the leader does not raise the edition, only one command waits for that', () =>
+  inVirtualTime(async () => {
+    await using cluster = new DeployedCluster(3, 'stateMachine');
+    const made = cluster.all.map(() => shop().create());
+    const claim = (i, edition) => Object.assign(made[i].stateMachine.raftHooks.editions, { current: () => edition });
+    for (const i of cluster.all) claim(i, 2);
+    await Promise.all(cluster.all.map((i) => cluster.join(i, { ...shop(), create: () => made[i] })));
+    const follower = cluster.nodes.findIndex(({ isLeader }) => !isLeader);
+    claim(follower, 1);
+    const add = async (timeoutMs) => (await cluster.at(follower).apply('add', undefined, { timeoutMs })).value;
+    await expect(add(500)).rejects.toMatchObject({ indeterminate: false });
+    expect([await add(5_000), await add(500)]).toEqual([1, 2]);
+  }));
+
 it("a test cluster's first command has the latest edition", async () => {
   await using cluster = await createTestCluster({ machines: { shop: shop() } });
   await expect(cluster.machines.shop.apply('share')).rejects.toThrow(rejection);

@@ -19,6 +19,9 @@ export class KeyedDraft extends Draft {
   /** By key of `base` that is an object, its draft or copy. */
   keyViews: Map<unknown, object> | undefined;
 
+  /** The keys of `base` that `#keysLeft` has read, the source of the others, and how many at the start are removed. */
+  #listed: { readonly keys: unknown[]; readonly rest: Iterator<unknown>; skipped: number } | undefined;
+
   /** The size of a map or set. */
   get size(): number {
     return (this.base as Set<unknown>).size - (this.removed?.size ?? 0) + (this.added?.size ?? 0);
@@ -69,7 +72,8 @@ export class KeyedDraft extends Draft {
 
   /** Like the iterator of a `Map`, it follows the changes that are made meanwhile. */
   *keys(): Generator<unknown> {
-    for (const key of this.access.keys(this.base)) if (this.removed?.has(key) !== true) yield this.viewOfKey(key);
+    const stored = this.removed === undefined ? this.access.keys(this.base) : this.#keysLeft();
+    for (const key of stored) if (this.removed?.has(key) !== true) yield this.viewOfKey(key);
     if (this.added !== undefined) yield* this.added.keys();
   }
 
@@ -107,6 +111,21 @@ export class KeyedDraft extends Draft {
     this.values?.forEach((value, key) => void visit(isObject(key) ? '…' : key, value));
     this.keyViews?.forEach((standIn) => void visit(standIn, undefined));
     this.added?.forEach((value, key) => void visit(key, value));
+  }
+
+  /** A handler that keeps deleting the first key would otherwise pass all deleted ones each time. */
+  *#keysLeft(): Generator<unknown> {
+    this.#listed ??= { keys: [], rest: this.access.keys(this.base)[Symbol.iterator](), skipped: 0 };
+    const listed = this.#listed;
+    for (let at = listed.skipped; ; at++) {
+      if (at === listed.keys.length) {
+        const step = listed.rest.next();
+        if (step.done === true) return;
+        listed.keys.push(step.value);
+      }
+      if (at === listed.skipped && this.removed!.has(listed.keys[at])) listed.skipped++;
+      else yield listed.keys[at];
+    }
   }
 
   #peek(key: unknown): unknown {
