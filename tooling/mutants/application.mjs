@@ -13,7 +13,7 @@ export const application = [
   {
     name: 'a command above the application version is proposed',
     file: 'node/writes/version-gate.ts',
-    find: 'if (this.held.length === 0 && this.isMet(call.needs)) return false;',
+    find: 'if (this.held.length === 0 && this.isMet(call.needs) && !this.awaitsEdition(call.needs)) return false;',
     replace: 'if (this.held.length === 0) return false;',
     only: deploys,
   },
