@@ -56,8 +56,8 @@ export const application = [
   {
     name: 'the wake time is not read after a command',
     file: 'node/apply/applier.ts',
-    find: '    this.parts.runner.readWakeTime();\n    this.parts.replayGuard',
-    replace: '    this.parts.replayGuard',
+    find: '    this.parts.runner.readWakeTime();\n    const recorded',
+    replace: '    const recorded',
     test: 'node/apply/time.test.ts',
   },
   {

@@ -15,15 +15,7 @@ vi.setConfig({ testTimeout: 120_000 });
 beforeEach(needs('a POSIX shell'));
 
 const cli = fileURLToPath(new URL('../dist/cli.js', import.meta.url));
-/** Repeats the first stop signal shortly after it is handled, so that the kernel cannot merge the two. */
-const repeater = `data:text/javascript,
-  const { emit } = process;
-  let isRepeated = false;
-  const repeat = (name) => setTimeout(() => (process.kill(process.pid, name), console.log('repeated')), 100);
-  process.emit = function (name, ...rest) {
-    if (!isRepeated && (name === 'SIGINT' || name === 'SIGTERM')) isRepeated = Boolean(repeat(name));
-    return emit.call(this, name, ...rest);
-  };`;
+const repeater = new URL('./support/repeat-signal.mjs', import.meta.url).href;
 
 function raft(words: string[], env = {}): Program {
   const program = new Program(process.execPath, ['--import', repeater, cli, ...words], {

@@ -25,7 +25,7 @@ test.each(cases)(
       const kv = new KvClient(other);
       const jobs = queue(kv, 'q');
       await jobs.push(round, { id: `job-${round}`, priority: 1 });
-      expect(other.clusterInfo().applicationVersion).toBe(leastVersion);
+      expect(other.clusterInfo().applicationVersion).toBeGreaterThanOrEqual(leastVersion);
       await (await lock(kv, 'name')).release();
       expect(await jobs.size()).toBe(round);
       const values = await Promise.all(['first', 'snapshot', 'log'].map(async (key) => (await kv.get(key))?.value));

@@ -68,7 +68,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       for (const options of [{}, { snapshotThreshold: 1, snapshotMinBytes: 0 }]) {
         const { code, message } = await cluster.start(0, changed, options).catch((error) => error);
         expect(code).toBe('RAFT_STATE_MACHINE_FAILED');
-        for (const part of ["the state machine 'seats'", why, 'Start the previous code']) expect(message).toMatch(part);
+        for (const part of ["the state machine 'seats'", why, 'start the previous code']) expect(message).toMatch(part);
       }
       await cluster.join(0, seats());
       expect(await taken()).toEqual(['1A', '13A']);

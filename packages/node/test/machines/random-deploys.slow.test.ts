@@ -166,7 +166,7 @@ class Run {
     if (action === 'roll') for (const i of all) await this.deploy([i], how);
     if (action === 'roll back') await this.deploy(this.pick([all, [this.pick(all)]]), how, this.pick(this.releases));
     await this.send();
-    await sleep(1_200);
+    await sleep(this.pick([400, 1_200]));
     await this.check();
     if (this.random() < 0.25) await this.editHarmlessly(this.pick(all));
   }
@@ -184,7 +184,8 @@ class Run {
     await this.check();
     // A careless change that meets entries in the log, which random steps reach only in some runs.
     await this.send();
-    await sleep(1_200);
+    // After a second of rest, a snapshot would cover them.
+    await sleep(400);
     this.release('change');
     await this.deploy(all, 'kill');
     await sleep(1_200);

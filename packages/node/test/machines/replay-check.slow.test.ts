@@ -192,7 +192,8 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   it(
     "fails if changed code reaches a different final state, even if the state machine's digest is slow to compute",
     on(async ({ cluster, send, restart }) => {
-      await cluster.join(0, ...slow(add));
+      const [release, options] = slow(add);
+      await cluster.join(0, release, { ...options, snapshotThreshold: 0 });
       for (const amount of [1, 2, 7]) await send(amount).then(() => sleep(2_000));
       await expect(restart(...slow(skipping))).rejects.toThrow('another state');
       expect(await restart(...slow(dated))).toBe(10);
