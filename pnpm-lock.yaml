@@ -270,6 +270,34 @@ importers:
         specifier: 1.6.32
         version: 1.6.32
 
+  examples/flags:
+    dependencies:
+      '@raft/coordination':
+        specifier: workspace:*
+        version: link:../../packages/coordination
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../../packages/kv
+      '@raft/middleware':
+        specifier: workspace:*
+        version: link:../../packages/middleware
+      '@raft/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@raft/state-machine':
+        specifier: workspace:*
+        version: link:../../packages/state-machine
+      express:
+        specifier: ^5.3.0
+        version: 5.3.0(supports-color@7.2.0)
+    devDependencies:
+      '@types/express':
+        specifier: ^5.0.6
+        version: 5.0.6
+
   examples/kv:
     dependencies:
       '@opentelemetry/api':

@@ -20,6 +20,7 @@ export const targets = {
   start: script('apps/cluster/dist/start.js'),
   demo: script('apps/cluster/dist/demo.js'),
   example: script('tooling/examples/service.mjs'),
+  'example:flags': script('tooling/examples/flags.mjs'),
   'example:kv': script('examples/kv/start.mjs'),
   'example:sqlite': script('tooling/examples/sqlite.mjs'),
   'example:own-parts': script('tooling/examples/own-parts.mjs'),
