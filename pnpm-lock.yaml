@@ -663,6 +663,9 @@ importers:
       '@raft/base':
         specifier: workspace:^
         version: link:../base
+      devalue:
+        specifier: ^6.0.4
+        version: 6.0.4
       ws:
         specifier: ^8.23.4
         version: 8.23.4

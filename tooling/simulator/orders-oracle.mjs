@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { codecsOf, pack, unpack } from '../../packages/node/dist/machines/messages.js';
+import { codecsOf, pack, unpack } from '../../packages/client/dist/internal.js';
 import { eventPrefix, lastStage, orders, queue } from './orders.mjs';
 
 /** @typedef {import('./orders.mjs').Waiting} Waiting @typedef {import('./definition.mjs').MapWithMachines} MapWithMachines */

@@ -7,7 +7,7 @@ import { TestBrowser, violationsOn } from './support/browser.js';
 const machineAt = (version: number) => ({ version, apply() {}, query() {}, async *snapshot() {}, async restore() {} });
 
 it.skipIf((await whyNoService('chromium')) !== undefined)(
-  'the overview shows who holds the version of a state machine back',
+  'the console shows who holds the version of a state machine back, its size, and the types of its commands',
   { timeout: 120_000 },
   async () => {
     const network = new MemoryNetwork();
@@ -24,6 +24,12 @@ it.skipIf((await whyNoService('chromium')) !== undefined)(
     const table = page.getByLabel('Table of state machines');
     await table.getByText('version 2 is held back by forgotten').waitFor();
     expect(await table.locator('tbody .badge').allTextContents()).toEqual(['version 1']);
+    expect(await violationsOn(page)).toEqual([]);
+    await nodes[0].apply({ type: '<b>book</b>' });
+    await nodes[0].snapshot();
+    await table.getByText(/^about \d/).waitFor();
+    await page.getByLabel('Table of members').getByRole('link', { name: 'north' }).click();
+    await page.getByLabel('Table of log entries').getByText('stateMachine: <b>book</b>').waitFor();
     expect(await violationsOn(page)).toEqual([]);
   },
 );

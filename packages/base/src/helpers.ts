@@ -4,6 +4,7 @@
  */
 
 export type { RaftEventType } from './api/events.js';
+export type { MachineInsight } from './api/served-node.js';
 export { transportDefaults } from './api/transport-defaults.js';
 export { defaultSnapshotMinBytes, type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export type { NodeStatus } from './api/types.js';
@@ -17,6 +18,7 @@ export { crowdedVoters, votesInZoneOf, type Zones, zoneRiskOf, zoneRiskOfChange 
 export { AttachedValue, attachmentAt, decodeAsAttached } from './commands/attachments.js';
 export { encodeExactly, isBytes, isOfJsonCodec, jsonTextOf, resultCodecOf, sharesMemory } from './commands/codecs.js';
 export { applyOneByOne, type CommandBatch } from './commands/command-batch.js';
+export { beforeNextWrite, sendHeldWrites } from './commands/held-writes.js';
 export { fromLogForm, isLogForm, isPlain, type ReceivedCommand, toLogForm } from './commands/log-form.js';
 export { type Burst, QueueGrowth } from './commands/queue-growth.js';
 export { notedLossOf, noteResultLoss } from './commands/result-loss.js';
@@ -54,6 +56,8 @@ export { shown, shownNumber } from './contracts/shown.js';
 export type { StateAccess, StatePrincipal } from './contracts/state-access.js';
 export { partThatThrew, thrownByPart } from './errors/failed-part.js';
 export { invalidArgument, toNumber } from './errors/invalid-argument.js';
+export { withCurrentPaths } from './errors/manual-paths.js';
+export { errorOfMachineWrites, errorOfMap, leaseExpired } from './errors/map-rejections.js';
 export { withoutNothingHappened } from './errors/nothing-happened.js';
 export { RecentErrors } from './errors/recent-errors.js';
 export { reduceError, withoutCredentials } from './errors/reduce-error.js';
@@ -63,6 +67,7 @@ export { Emitter, type EventListener } from './lifecycle/emitter.js';
 export { type Holding, Holdings } from './lifecycle/holdings.js';
 export { releaseAll } from './lifecycle/release.js';
 export { applicationVersionOf, checkPartVersions } from './machines/application-version.js';
+export { byteReducers, byteRevivers } from './machines/definition-bytes.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf, wholeMachine } from './machines/machine-code.js';
 export { nameAndCodeOf, queryFailure, quotesApplication, withJsonReason } from './machines/machine-failures.js';
 export { methodTypeProblems } from './machines/machine-methods.js';

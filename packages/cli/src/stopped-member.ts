@@ -1,4 +1,4 @@
-/** The store in a directory of `joinCluster`, found without a configuration file. */
+/** The store of a stopped member. That in a directory of `joinCluster` is found without a configuration file. */
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -7,12 +7,28 @@ import { type ConfiguredStorage, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type Storage } from '@raft/core';
 import { otherOwnerAdvice, storeTypesIn } from '@raft/core/storage';
 import { KvStateMachine } from '@raft/kv';
+import type { Invocation } from './invocation.js';
 import type { Io } from './io.js';
+import { storageOf } from './node-config.js';
 import type { Terminal } from './output/terminal.js';
 
 interface Identity {
   readonly nodeId: string | null;
   readonly clusterId: string | null;
+}
+
+export const configFlag = '-c, --config <file>';
+export const configHelp = 'the configuration file of the node, which must be stopped; or use --dir';
+
+export function dirOf({ options: { dir } }: Invocation): string {
+  if (dir !== undefined) return dir;
+  throw invalidArgument(`required option '${configFlag}' not specified. For a member of joinCluster, pass --dir`);
+}
+
+/** The existing store that a command names by its option `--config`, or else by `--dir`. */
+export function stoppedStorage(invocation: Invocation, config: string | undefined): Promise<ConfiguredStorage> {
+  const { env } = invocation.io;
+  return config === undefined ? storageIn(dirOf(invocation), env) : storageOf(config, { env, existing: true });
 }
 
 export async function isRunningIn(dir: string): Promise<boolean> {

@@ -4,12 +4,11 @@
  */
 import { crc32 } from 'node:zlib';
 import { CommandRejected, type EntryContext } from '@raft/base';
-import { type MapWrites, machineRejections } from '@raft/base/helpers';
+import { type MapWrites, machineRejections, withCurrentPaths } from '@raft/base/helpers';
 import { type Fields, isObject, maxOperations, type Problem } from './checks/fields.js';
 import { toWire } from './client/bytes.js';
 import { withCompleteGuards } from './client/lock-guard.js';
 import { plainValue, plainValueProblemOf } from './client/plain-value.js';
-import { withCurrentPaths } from './manual-paths.js';
 import { type TxnCommand, versionOf } from './protocol.js';
 import { conditionProblem, operationProblem } from './requests/command-checks.js';
 import type { KvStateMachine } from './state-machine.js';

@@ -1,5 +1,6 @@
+export type { MachineNode } from '@raft/client/internal';
 export { type JoinedCluster, type JoinedStateMachine, joinCluster } from './join.js';
 export type { JoinAsClient, JoinAsMember, JoinOptions } from './join-options.js';
-export type { MachineNode, WithMachines } from './machines/client.js';
+export type { WithMachines } from './machines/client.js';
 export type { MachineSource } from './machines/source.js';
 export type { ClusterService, MemberStatus } from './service/api.js';

@@ -2,14 +2,14 @@
 
 import { checkNodeVersion, clientClock, detached } from '@raft/base/helpers';
 import type { RemoteNode } from '@raft/client';
+import { clusterAsker, type UntypedMachine } from '@raft/client/internal';
 import type { StopOptions } from '@raft/core';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
 import { untilLoaded } from './host/loading.js';
 import { Membership } from './host/membership.js';
 import { rejectInMemberThread } from './host/placement.js';
 import { checkJoinOptions, type JoinOptions, stopRules } from './join-options.js';
-import { type MachineSources, machineClients, type UntypedMachine, type WithMachines } from './machines/client.js';
-import { clusterAsker } from './machines/not-deployed.js';
+import { type MachineSources, machineClients, type WithMachines } from './machines/client.js';
 import {
   allOf,
   type LoadedMachine,

@@ -9,8 +9,11 @@ const from = (name) => JSON.stringify(fileURLToPath(builtUrl(name)));
 const right = `import { joinCluster } from ${from('node')};
 import { createTestCluster } from ${from('node').replace('index.js', 'testing/index.js')};
 import { defineStateMachine } from ${from('state-machine')};
+import { connect } from ${from('client')};
 const seats = defineStateMachine({ initial: { sold: 0 }, commands: { sell: (state) => ++state.sold } });
 const machines = { seats };
+const connection = await connect({ endpoints: 'localhost' });
+const sold: number = (await connection.machine<typeof seats>('seats').apply('sell')).value;
 const inferred = await joinCluster({ dir: 'data', id: process.env.ID, peers: process.env.PEERS, machines });
 (await inferred.machines.seats.apply('sell')).value satisfies number;
 const typed = await joinCluster<{ isOn: boolean }, typeof machines>({ dir: 'data', machines });
@@ -37,6 +40,7 @@ const wrong = [
     [`joinCluster({ ${options} });`, cause],
   ]),
   ["joinCluster({ dir: 'data', machines: { seats: 1 } });", /'number' is not assignable to type 'MachineSource'/],
+  ["connection.machine<typeof seats>('seats').apply('buy');", /'"buy"' is not assignable/],
   ['createTestCluster({ machines, nwo: 0 });', /'nwo' does not exist/],
 ];
 

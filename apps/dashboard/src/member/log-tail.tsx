@@ -18,6 +18,9 @@ const kinds: Readonly<Record<string, string>> = {
 
 const kindOf = ({ type = 'unknown type' }: LogEntry): string => kinds[type] ?? type;
 
+const commandOf = ({ machine = '', commandType }: LogEntry): string =>
+  commandType === undefined ? machine : `${machine}: ${commandType}`;
+
 interface LogTailProps {
   readonly id: string;
   readonly stats: NonNullable<MemberView['report']>['stats'];
@@ -41,7 +44,10 @@ export function LogTail({ id, stats }: LogTailProps): VNode {
                 {number(index)} {index > commitIndex && <Badge tone="warn">not committed</Badge>}
               </th>
               <td>{term}</td>
-              <td>{counted(run.length, kindOf(run[0]!))}</td>
+              <td>
+                {counted(run.length, kindOf(run[0]!))}
+                {run[0]!.machine !== undefined && <small class="tag">{commandOf(run[0]!)}</small>}
+              </td>
               <td>{bytes(run.reduce((sum, entry) => sum + entry.bytes, 0))}</td>
               <td>{wallTime > 0 ? time(wallTime) : unknown}</td>
             </tr>
@@ -54,7 +60,8 @@ export function LogTail({ id, stats }: LogTailProps): VNode {
 
 /** Neighbours that differ only in size and time share a row. The newest come first. */
 function runsOf(entries: readonly LogEntry[], commitIndex: number): LogEntry[][] {
-  const traitsOf = (entry: LogEntry): string => `${entry.term} ${kindOf(entry)} ${entry.index > commitIndex}`;
+  const traitsOf = (entry: LogEntry): string =>
+    `${entry.term} ${kindOf(entry)} ${entry.index > commitIndex} ${commandOf(entry)}`;
   const runs: LogEntry[][] = [];
   for (const entry of entries.toReversed()) {
     const run = runs.at(-1);

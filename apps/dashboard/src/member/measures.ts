@@ -1,4 +1,5 @@
 import type { MemberView } from '@raft/admin-http';
+import { hasMachinesBesideMap } from '../../../../packages/admin-http/src/cluster/beside-map.js';
 import { slowWriteMs } from '../../../../packages/admin-http/src/cluster/latency.js';
 import { bytes, counted, duration, number, unknown } from '../format.js';
 
@@ -13,6 +14,7 @@ const checkOfFigure: Readonly<Record<string, string>> = {
   Snapshot: 'snapshots',
   'Disk free': 'disk-space',
   'State size': 'quota',
+  'Map size': 'quota',
   'Sync p99': 'storage',
   'Loop p99': 'event-loop',
 };
@@ -87,12 +89,17 @@ export function contactOf({ state, isAvailable, lastContactMs }: MemberView): st
   return lastContactMs === null ? 'unknown' : `${duration(lastContactMs)} ago`;
 }
 
-export function versionsOf({ version, applicationVersion }: MemberView): string {
-  return `${version ?? unknown}${applicationVersion ? `, app ${applicationVersion}` : ''}`;
+const runsBesideMap = ({ machines }: MemberView): boolean => hasMachinesBesideMap(Object.keys(machines ?? {}));
+
+export function versionsOf(member: MemberView): string {
+  const { version, applicationVersion } = member;
+  const whose = runsBesideMap(member) ? 'map' : 'app';
+  return `${version ?? unknown}${applicationVersion ? `, ${whose} ${applicationVersion}` : ''}`;
 }
 
 /** What a member says about itself, by the column that shows it. */
-export function reportedBy({ report }: MemberView): Readonly<Record<string, string>> {
+export function reportedBy(member: MemberView): Readonly<Record<string, string>> {
+  const { report } = member;
   if (report === null) {
     return { Snapshot: unknown, 'Disk free': unknown, 'Mean write': unknown, 'Sync p99': unknown, 'Loop p99': unknown };
   }
@@ -108,7 +115,9 @@ export function reportedBy({ report }: MemberView): Readonly<Record<string, stri
     'Disk free': disk?.totalBytes
       ? `${bytes(disk.freeBytes)}, ${Math.floor((100 * disk.freeBytes) / disk.totalBytes)} %`
       : unknown,
-    ...(quotaBytes !== undefined && { 'State size': `${bytes(stateBytes)} of ${bytes(quotaBytes)}` }),
+    ...(quotaBytes !== undefined && {
+      [runsBesideMap(member) ? 'Map size' : 'State size']: `${bytes(stateBytes)} of ${bytes(quotaBytes)}`,
+    }),
     'Mean write': duration(stats.avgApplyLatencyMs || null),
     'Sync p99': duration(stats.storageSyncP99Ms || null),
     'Loop p99': duration(stats.loopDelayP99Ms || null),

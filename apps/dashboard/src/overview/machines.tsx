@@ -1,6 +1,7 @@
 import type { MemberView } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useConsole } from '../context.js';
+import { bytes, unknown } from '../format.js';
 import { Badge, Card, Table } from '../parts.js';
 
 /** The application's own state machines, with the version of each on every member. */
@@ -8,14 +9,15 @@ export function Machines(): VNode | null {
   const { view, isStale } = useConsole();
   const { machines, members } = view;
   if (machines === undefined) return null;
-  const head = ['State machine', 'Cluster', ...members.map(({ id }) => `On ${id}`), 'Deploy'];
+  const head = ['State machine', 'Cluster', 'Size', ...members.map(({ id }) => `On ${id}`), 'Deploy'];
   return (
     <Card title={isStale ? 'State machines, as last seen' : 'State machines'}>
       <Table label="Table of state machines" head={head}>
-        {machines.map(({ name, version, latestVersion, heldBackBy }) => (
+        {machines.map(({ name, version, latestVersion, heldBackBy, bytes: size }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
             <td>{version === 0 ? 'not started' : `version ${version}`}</td>
+            <td>{size === undefined ? unknown : `about ${bytes(size)}`}</td>
             {members.map((member) => (
               <td key={member.id}>
                 {heldBackBy.includes(member.id) ? (

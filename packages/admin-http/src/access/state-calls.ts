@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { CommandBatch } from '@raft/base/helpers';
+import type { CallName, CommandBatch } from '@raft/base/helpers';
 import {
   type ApplyOptions,
   type ApplyResult,
@@ -20,7 +20,7 @@ interface Audit {
 /** The way of one caller to the state machine. It names the caller in each request of a user, and notes changes for the audit log. */
 export class StateCalls {
   /** The changes of each command, once it has ended. */
-  #changes: (readonly string[])[] = [];
+  #changes: (() => readonly string[])[] = [];
   readonly #identities: Identities;
   readonly #identity: Identity;
 
@@ -35,9 +35,9 @@ export class StateCalls {
 
   /** Starts a new list. The function gives the changes of the commands that are applied from now on, until the next call. */
   collectChanges(): () => string[] {
-    const changes: (readonly string[])[] = [];
+    const changes: (() => readonly string[])[] = [];
     this.#changes = changes;
-    return () => changes.flat();
+    return () => changes.flatMap((describe) => describe());
   }
 
   async apply(command: unknown, options: ApplyOptions = {}): Promise<ApplyResult<unknown>> {
@@ -73,16 +73,22 @@ export class StateCalls {
 
   #audit(command: unknown): Audit {
     const changes = this.#changes;
-    const changesOf = this.#identities.node.access?.describe(command) ?? (() => []);
-    const place = changes.push([]) - 1;
+    const { access, machineInsight } = this.#identities.node;
+    const ofMap = access?.describe(command);
+    // Only on demand, because naming a state machine's command decodes it.
+    const changesOf = (result?: unknown): readonly string[] => {
+      const name = machineInsight?.nameOfCommand(command);
+      return name === undefined ? (ofMap?.(result) ?? []) : [changeOf(name)];
+    };
+    const place = changes.push(() => []) - 1;
     return {
       succeeded({ value }) {
-        changes[place] = changesOf(value);
+        changes[place] = () => changesOf(value);
       },
       failed(thrown) {
         const error = asForbidden(thrown);
         const { code, indeterminate } = RaftError.from(error);
-        changes[place] = changesOf().map((change) => `${change} (${indeterminate ? 'outcome unknown' : code})`);
+        changes[place] = () => changesOf().map((change) => `${change} (${indeterminate ? 'outcome unknown' : code})`);
         return error;
       },
     };
@@ -138,6 +144,11 @@ export class StateCalls {
     }
     throw error;
   };
+}
+
+/** The type is quoted, because a client can choose any text. */
+function changeOf({ machine, type }: CallName): string {
+  return `change the state machine "${machine}"${type === undefined ? '' : ` by ${JSON.stringify(type)}`}`;
 }
 
 /** The state machine can only reject a command. Callers expect the code and the status of any other denial. */

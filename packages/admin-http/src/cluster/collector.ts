@@ -11,8 +11,20 @@ const sections = { recording: 'admin-http/recording', log: 'admin-http/log' } as
 const logTailEntries = 20;
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
-export function summaryOfEntry({ index, term, type, data, wallTime }: LogEntry): EntrySummary {
-  return { index, term, type: typeNames.get(type), bytes: data.length, wallTime };
+export function summaryOfEntry(entry: LogEntry, node: Pick<ServedNode, 'machineInsight'>): EntrySummary {
+  const { index, term, type, data, wallTime } = entry;
+  const name = node.machineInsight?.nameOfEntry(entry);
+  const ofMachine = name && { machine: name.machine, commandType: name.type };
+  return { index, term, type: typeNames.get(type), bytes: data.length, wallTime, ...ofMachine };
+}
+
+function withSizes(view: ClusterView, node: Pick<ServedNode, 'machineInsight'>): ClusterView {
+  if (view.machines === undefined) return view;
+  const sizes = node.machineInsight?.sizes() ?? {};
+  const machines = view.machines.map((one) =>
+    sizes[one.name] === undefined ? one : { ...one, bytes: sizes[one.name]! },
+  );
+  return { ...view, machines };
 }
 
 /** Callers that arrive while `work` runs share its result, so that many consoles cost the members no more than one. */
@@ -50,7 +62,7 @@ export class Collector {
       node.addReportSection(sections.log, async (): Promise<MemberLog> => {
         const { commitIndex, snapshotIndex } = node.stats();
         return {
-          entries: (await node.readLog({ limit: logTailEntries })).map(summaryOfEntry),
+          entries: (await node.readLog({ limit: logTailEntries })).map((entry) => summaryOfEntry(entry, node)),
           commitIndex,
           snapshotIndex,
         };
@@ -68,7 +80,8 @@ export class Collector {
       const last = this.#reports.get(id);
       return [id, { error, report: last?.report ?? null, ageMs: last === undefined ? null : now - last.receivedAt }];
     });
-    return viewOf(own, new Map([...answers, [nodeId, { error: null, report: own, ageMs: 0 }]]), this.#reword);
+    const view = viewOf(own, new Map([...answers, [nodeId, { error: null, report: own, ageMs: 0 }]]), this.#reword);
+    return withSizes(view, this.#node);
   });
 
   readonly history: () => Promise<ClusterHistory> = shared(async () => {

@@ -1,3 +1,4 @@
+import type { ServedNode } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
 import { type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
@@ -8,8 +9,8 @@ import type { AdminApiOptions } from '../options.js';
 import { memberHeader } from '../responses/forms.js';
 import { operationRoute, type Route, route } from '../route.js';
 
-function describeEntry(entry: LogEntry): unknown {
-  return { ...summaryOfEntry(entry), clusterTime: entry.clusterTime, trace: entry.trace };
+function describeEntry(entry: LogEntry, node: ServedNode): unknown {
+  return { ...summaryOfEntry(entry, node), clusterTime: entry.clusterTime, trace: entry.trace };
 }
 
 function missing(what: string, next: string): RaftError {
@@ -98,7 +99,7 @@ export const inspectionRoutes: readonly Route[] = [
         ...(from !== undefined && { from }),
         ...(limit !== undefined && { limit }),
       });
-      return entries.map(describeEntry);
+      return entries.map((entry) => describeEntry(entry, node));
     },
   }),
   route('GET /snapshots', {

@@ -3,6 +3,7 @@ import type { CommandBatch } from '../commands/command-batch.js';
 import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
+import type { CallName } from '../contracts/machine-hooks.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { TlsListener } from '../contracts/tls.js';
@@ -27,6 +28,16 @@ import type {
 /** The operations that a server passes on by name, with the arguments of its caller. */
 type Operations = Record<MethodName, (...args: never[]) => unknown>;
 
+/** What operators may see of the application's own state machines. It never has a payload. */
+export interface MachineInsight {
+  /** Undefined for a command of the map. */
+  nameOfCommand(command: unknown): CallName | undefined;
+  /** Undefined also for an entry that has no command. */
+  nameOfEntry(entry: LogEntry): CallName | undefined;
+  /** About how many bytes each state has, by the name in `MachineInfo`. An unknown size is absent. */
+  sizes(): Readonly<Record<string, number>>;
+}
+
 /**
  * What the admin API, the client protocol and etcd's protocol need of a node, whatever its state machine. A `RaftNode` is one,
  * and documents these members.
@@ -45,6 +56,7 @@ export interface ServedNode extends MachineCaller<never, unknown, never, unknown
   readonly maxCommandBytes: number;
   readonly defaultTimeoutsMs: { readonly write: number; readonly read: number };
   readonly access: StateAccess | undefined;
+  readonly machineInsight?: MachineInsight;
   adminServerPort: number | undefined;
 
   applyFrame(batch: CommandBatch): void;

@@ -30,8 +30,8 @@ export function isPlain(command: unknown): command is object {
   return typeof command === 'object' && command?.constructor === Object && !('toJSON' in command);
 }
 
-function attachmentsOf<C>(command: C, hooks: MachineHooks<C>): readonly Attachment[] {
-  return (isPlain(command) ? hooks.attachmentsOf?.(command) : undefined) ?? none;
+function attachmentsOf<C>(command: C, hooks: MachineHooks<C>, maxBytes?: number): readonly Attachment[] {
+  return (isPlain(command) ? hooks.attachmentsOf?.(command, maxBytes) : undefined) ?? none;
 }
 
 /**
@@ -39,7 +39,7 @@ function attachmentsOf<C>(command: C, hooks: MachineHooks<C>): readonly Attachme
  * lose, such as a `Map`. If the form with attachments exceeds `maxBytes` and plain JSON is smaller, plain JSON is used.
  */
 export function toLogForm<C>(command: C, hooks: MachineHooks<C>, maxBytes = Number.POSITIVE_INFINITY): Buffer {
-  const attachments = attachmentsOf(command, hooks);
+  const attachments = attachmentsOf(command, hooks, maxBytes);
   if (attachments.length === 0 || hasShortForm(command as object, attachments)) {
     const json = Buffer.from(toJson(command));
     if (attachments.length > 0 && json.length >= leastBytesToAttach.short) markShortForm(json);

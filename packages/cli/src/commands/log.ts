@@ -1,16 +1,16 @@
 import { forOperators } from '@raft/config/words';
-import { EntryType, jsonCodec, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
+import { EntryType, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import { noteLeftFiles } from '../left-files.js';
-import { storageOf } from '../node-config.js';
-import type { Terminal } from '../output/terminal.js';
+import { commandIn, versionsIn } from '../logged-command.js';
 import type { Shell } from '../shell.js';
+import { configFlag, configHelp, stoppedStorage } from '../stopped-member.js';
 
 interface WithConfig {
-  readonly config: string;
+  readonly config?: string;
 }
 
 interface DumpOptions extends WithConfig {
@@ -22,9 +22,12 @@ interface DumpOptions extends WithConfig {
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
 /** The existing storage of a stopped node. */
-async function stored(path: string, io: Terminal): Promise<{ readonly storage: Storage } & Disposable> {
-  const configured = await storageOf(path, { env: io.env, existing: true });
-  return { storage: configured.storage, ...noteLeftFiles(configured, io) };
+async function stored(
+  invocation: Invocation,
+  config: string | undefined,
+): Promise<{ readonly storage: Storage } & Disposable> {
+  const configured = await stoppedStorage(invocation, config);
+  return { storage: configured.storage, ...noteLeftFiles(configured, invocation.io) };
 }
 
 /** The problems of a storage, one sentence each. */
@@ -35,24 +38,10 @@ export function problemsOf({ damaged, lostUpTo, lastIndex, nodeId }: StoredNode)
   return [...records, `the log can be read up to entry ${lastIndex}, but extended to entry ${lostUpTo}`];
 }
 
-/** Decodes UTF-8, or falls back to hexadecimal. */
-function readable(bytes: Uint8Array): string {
-  try {
-    // The map's large commands are JSON with attachments.
-    if (bytes[0] === 0 || bytes[0] === 1) return JSON.stringify(jsonCodec().decode(bytes));
-  } catch {
-    // They are the bytes of another codec.
-  }
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return Buffer.from(bytes).toString('hex');
-  }
-}
-
 /** Formats an entry. Commands may be confidential, so they are included only on request. */
 function shown({ command, configuration, session, ...entry }: StoredEntry, withCommands: boolean) {
   const { index, term, type, data, wallTime, trace } = entry;
+  const { text, ...name } = command === null ? { text: undefined } : commandIn(command);
   return {
     index,
     term,
@@ -62,27 +51,26 @@ function shown({ command, configuration, session, ...entry }: StoredEntry, withC
     ...(trace !== '' && { trace }),
     ...(session !== null && { session: `${session.id}#${session.sequence}` }),
     ...(configuration !== null && { voters: configuration.voters, learners: configuration.learners }),
-    ...(withCommands && command !== null && { command: readable(command) }),
+    ...(type === EntryType.control && versionsIn(data)),
+    ...name,
+    ...(withCommands && text !== undefined && { command: text() }),
   };
 }
 
 /** Read-only commands for the log of a stopped node. */
 export function addLogCommands(program: Command, { io, act }: Shell): void {
   const log = program.command('log').description('inspect the log of a stopped node (read-only)');
-  const configured = (name: string): Command => {
-    return log
-      .command(name)
-      .requiredOption('-c, --config <file>', 'the configuration file of the node, which must be stopped');
-  };
+  const configured = (name: string): Command => log.command(name).option(configFlag, configHelp);
   configured('inspect')
     .description('show the node identity, log range, snapshot and members')
     .action(
       act(async ({ config }: WithConfig, command: Command) => {
-        using store = await stored(config, io);
+        const invocation = Invocation.of(command, io);
+        using store = await stored(invocation, config);
         const found = await RaftNode.inspect(store.storage);
         const { configuration, snapshot, damaged, externalState, ...others } = found;
         const { voters, learners } = configuration;
-        Invocation.of(command, io).print.one('log', {
+        invocation.print.one('log', {
           ...others,
           snapshotIndex: snapshot?.index ?? null,
           snapshotBytes: snapshot?.size ?? null,
@@ -98,7 +86,8 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
     .description('verify every record of the log and the snapshot')
     .action(
       act(async ({ config }: WithConfig, command: Command) => {
-        using store = await stored(config, io);
+        const invocation = Invocation.of(command, io);
+        using store = await stored(invocation, config);
         const found = await RaftNode.inspect(store.storage);
         const problems = problemsOf(found);
         const { firstIndex, lastIndex, snapshot, externalState } = found;
@@ -111,7 +100,7 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
         ];
         const pass = problems.length === 0;
         const results = (pass ? intact : problems).map((text) => ({ pass, text: forOperators(text) }));
-        return Invocation.of(command, io).print.checks(results) ? ExitCode.healthy : ExitCode.degraded;
+        return invocation.print.checks(results) ? ExitCode.healthy : ExitCode.degraded;
       }),
     );
   configured('dump')
@@ -121,12 +110,12 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
     .description('print one line of JSON for each entry')
     .action(
       act(async ({ config, from, limit, commands = false }: DumpOptions, command: Command) => {
-        const { print } = Invocation.of(command, io);
         const range = { ...(from !== undefined && { from }), ...(limit !== undefined && { limit }) };
-        using store = await stored(config, io);
+        const invocation = Invocation.of(command, io);
+        using store = await stored(invocation, config);
         for await (const entry of RaftNode.readStoredLog(store.storage, range)) {
           if (io.signal.aborted) throw new Error('interrupted: the dump is incomplete');
-          print.item(shown(entry, commands));
+          invocation.print.item(shown(entry, commands));
         }
         return ExitCode.healthy;
       }),

@@ -15,16 +15,13 @@ import { storageOf } from '../node-config.js';
 import { regularFile } from '../pipes.js';
 import { markRestored } from '../restore-marker.js';
 import type { Shell } from '../shell.js';
-import { storageFor, storageIn } from '../stopped-member.js';
+import { configFlag, configHelp, dirOf, stoppedStorage, storageFor } from '../stopped-member.js';
 import { addBackupCommands } from './backup.js';
 
 interface WithConfig {
   readonly config?: string;
   readonly id?: string;
 }
-
-const configFlag = '-c, --config <file>';
-const configHelp = 'the configuration file of the node, which must be stopped; or use --dir';
 
 const othersRestore = 'Restore the same backup on its peers, or start them empty, with join or the registry';
 const othersJoin =
@@ -121,10 +118,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const configured =
-          path === undefined
-            ? await storageIn(dirOf(invocation), io.env)
-            : await storageOf(path, { env: io.env, existing: true });
+        const configured = await stoppedStorage(invocation, path);
         using _note = noteLeftFiles(configured, io);
         const { storage, config, reachedAt } = configured;
         const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
@@ -155,11 +149,6 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
 function noteList({ io }: Invocation, heading: string, sentences: readonly string[]): void {
   if (sentences.length > 0) io.noteLine(`${heading}:`);
   for (const sentence of sentences) io.noteLine(`- ${forOperators(sentence)}`);
-}
-
-function dirOf({ options: { dir } }: Invocation): string {
-  if (dir !== undefined) return dir;
-  throw invalidArgument(`required option '${configFlag}' not specified. For a member of joinCluster, pass --dir`);
 }
 
 /** An irreversible action is confirmed by typing the node's id. */

@@ -1,7 +1,7 @@
 import type { ClusterProblem, ClusterView } from '@raft/admin-http';
-import { writeLatencyOf } from '@raft/admin-http/internal';
+import { hasMachinesBesideMap, writeLatencyOf } from '@raft/admin-http/internal';
+import { sizeText } from '@raft/base/helpers';
 import { forOperators } from '@raft/config/words';
-import type { MachineInfo } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
@@ -68,9 +68,13 @@ function hasVersions({ applicationVersion, rows }: Survey): boolean {
   return applicationVersion > 1 || rows.some((member) => (member.applicationVersion ?? 1) > 1);
 }
 
+const isBesideMap = ({ machines = [] }: Survey): boolean => hasMachinesBesideMap(machines.map(({ name }) => name));
+
 /** Members' application versions get a column during a deploy. It comes last, so that the others keep their places. */
 function viewOf(cluster: Survey, isWide: boolean): typeof memberView {
-  const column = { 'app version': ({ applicationVersion }: MemberRow) => applicationVersion };
+  const column = {
+    [isBesideMap(cluster) ? 'map version' : 'app version']: ({ applicationVersion }: MemberRow) => applicationVersion,
+  };
   if (isWide) return hasVersions(cluster) ? { ...memberView, wide: { ...memberView.wide, ...column } } : memberView;
   const versions = cluster.rows.map(({ applicationVersion }) => applicationVersion ?? cluster.applicationVersion);
   const isDeploying = versions.some((version) => version !== cluster.applicationVersion);
@@ -97,8 +101,15 @@ function withZones(view: View<MemberRow>, { rows }: Survey, isWide: boolean): Vi
   return { ...view, [part]: { ...view[part], zone: ({ zone }: MemberRow) => zone } };
 }
 
-function machineLine({ name, version, latestVersion, heldBackBy }: MachineInfo): string {
-  const state = `state machine ${name}: ${version === 0 ? 'not started' : `version ${version}`}`;
+function machineLine({
+  name,
+  version,
+  latestVersion,
+  heldBackBy,
+  bytes,
+}: NonNullable<Survey['machines']>[number]): string {
+  const size = bytes === undefined ? '' : `, about ${sizeText(bytes)}`;
+  const state = `state machine ${name}: ${version === 0 ? 'not started' : `version ${version}${size}`}`;
   if (heldBackBy.length === 0) {
     return version === 0 ? `${state}; its first command starts version ${latestVersion}` : state;
   }
@@ -108,16 +119,19 @@ function machineLine({ name, version, latestVersion, heldBackBy }: MachineInfo):
 function summaryOf(cluster: Survey): string {
   const { leader, term, availableVoters, voters, quorumSize, hasQuorum } = cluster;
   if (!hasQuorum) return 'WITHOUT A QUORUM: nothing can be written, and this status may be stale';
-  const led = `led by ${leader} in term ${term}${hasVersions(cluster) ? `, at application version ${cluster.applicationVersion}` : ''}`;
+  const version = `${isBesideMap(cluster) ? 'with the map at' : 'at application'} version ${cluster.applicationVersion}`;
+  const led = `led by ${leader} in term ${term}${hasVersions(cluster) ? `, ${version}` : ''}`;
   if (availableVoters === null) return led;
   return `${led}; ${availableVoters} of ${voters} voters reachable, ${Math.max(0, availableVoters - quorumSize)} more may fail`;
 }
 
 /** The size of the state on the member that has applied the most; nothing if its state machine has no quota. */
-function sizeOf({ rows }: Survey): readonly string[] {
-  const all = rows.flatMap(({ own }) => (own?.stats.quotaBytes === undefined ? [] : [own.stats]));
+function sizeOf(cluster: Survey): readonly string[] {
+  const all = cluster.rows.flatMap(({ own }) => (own?.stats.quotaBytes === undefined ? [] : [own.stats]));
   const { stateBytes = 0, quotaBytes } = all.sort((a, b) => b.lastApplied - a.lastApplied)[0] ?? {};
-  return quotaBytes === undefined ? [] : [`the state takes ${quotaText(stateBytes, quotaBytes)}`];
+  return quotaBytes === undefined
+    ? []
+    : [`the ${isBesideMap(cluster) ? 'map' : 'state'} takes ${quotaText(stateBytes, quotaBytes)}`];
 }
 
 function waitingLines({ rows, voters }: Survey): readonly string[] {

@@ -5,12 +5,12 @@ import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import { noteLeftFiles } from '../left-files.js';
-import { storageOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
+import { configFlag, configHelp, stoppedStorage } from '../stopped-member.js';
 import { problemsOf } from './log.js';
 
 interface WithConfig {
-  readonly config: string;
+  readonly config?: string;
 }
 
 /** Optional maintenance methods of a store. */
@@ -24,10 +24,11 @@ interface Maintenance {
 export function addStorageCommands(program: Command, { io, act }: Shell): void {
   const storage = program.command('storage').description('maintain the storage of a stopped node');
   const withStore = async (
-    path: string,
+    invocation: Invocation,
+    path: string | undefined,
     work: (store: Storage & Maintenance) => Promise<ExitCode>,
   ): Promise<ExitCode> => {
-    const stored = await storageOf(path, { env: io.env, existing: true });
+    const stored = await stoppedStorage(invocation, path);
     using _note = noteLeftFiles(stored, io);
     const { storage: store } = stored;
     await store.open();
@@ -38,23 +39,18 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     }
   };
   const needs = (what: string): RaftError => invalidArgument(`this kind of storage has no ${what}`);
-  const configured = (command: Command): Command => {
-    return command.requiredOption('-c, --config <file>', 'the configuration file of the node, which must be stopped');
-  };
+  const configured = (command: Command): Command => command.option(configFlag, configHelp);
   configured(storage.command('check'))
     .description('check for corruption (read-only)')
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
-        const problems = await withStoreProblems(path).catch((error: unknown) => {
+        const invocation = Invocation.of(command, io);
+        const problems = await withStoreProblems(invocation, path).catch((error: unknown) => {
           if (error instanceof RaftError && error.details.lostWrites) return [error.message];
           throw error;
         });
         const found = { intact: problems.length === 0, problems: problems.map(forOperators) };
-        Invocation.of(command, io).print.one(
-          'storage',
-          found,
-          found.intact ? 'no corruption was found' : found.problems,
-        );
+        invocation.print.one('storage', found, found.intact ? 'no corruption was found' : found.problems);
         return problems.length === 0 ? ExitCode.healthy : ExitCode.degraded;
       }),
     );
@@ -63,7 +59,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        return withStore(path, async (store) => {
+        return withStore(invocation, path, async (store) => {
           if (store.compact === undefined) throw needs('compaction: it frees space by itself');
           if (invocation.isDry('rewrite the storage to reclaim free space')) return ExitCode.healthy;
           await store.compact();
@@ -77,7 +73,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        return withStore(path, async (store) => {
+        return withStore(invocation, path, async (store) => {
           if (store.rekey === undefined) throw needs('encryption: set security.enable_encryption');
           if (invocation.isDry('re-encrypt every record with the current key')) return ExitCode.healthy;
           await store.rekey();
@@ -95,13 +91,13 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     );
 
   /** The store's own findings, followed by those in the node's records. */
-  async function withStoreProblems(path: string): Promise<readonly string[]> {
+  async function withStoreProblems(invocation: Invocation, path: string | undefined): Promise<readonly string[]> {
     const found: string[] = [];
-    await withStore(path, async (store) => {
+    await withStore(invocation, path, async (store) => {
       found.push(...((await store.check?.()) ?? []));
       return ExitCode.healthy;
     });
-    const { storage: store } = await storageOf(path, { env: io.env, existing: true });
+    const { storage: store } = await stoppedStorage(invocation, path);
     const node = await RaftNode.inspect(store);
     if (node.externalState) io.noteLine(`${node.externalState.note}. That database was not checked`);
     return [...found, ...problemsOf(node)];

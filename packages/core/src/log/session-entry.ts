@@ -1,3 +1,4 @@
+import { EntryType, type LogEntry } from '@raft/base';
 import { newerFormat } from '@raft/base/helpers';
 
 /** The content of a session entry: the only input to deduplication, so every node decides alike. */
@@ -104,4 +105,11 @@ export function decodeRequest(data: Uint8Array): SessionRequest {
 /** The size of the command in a session entry. */
 export function commandBytesOf(data: Uint8Array): number {
   return data.length - headerBytes - data[headerBytes - 1]!;
+}
+
+/** The command in an entry, as the codec encoded it; null if the entry has none. */
+export function commandOf({ type, data }: Pick<LogEntry, 'type' | 'data'>): Uint8Array | null {
+  if (type !== EntryType.session) return type === EntryType.normal ? data : null;
+  const { sequence, command } = decodeRequest(data);
+  return sequence === 0 ? null : command;
 }

@@ -21,11 +21,21 @@ import type {
   TransportStats,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
-import type { EventListener, RaftEventType, StateAccess } from '@raft/base/helpers';
-import { having, invalidArgument, plainCopy, shown, within } from '@raft/base/helpers';
+import {
+  type EventListener,
+  having,
+  invalidArgument,
+  type MachineInsight,
+  plainCopy,
+  type RaftEventType,
+  type StateAccess,
+  shown,
+  within,
+} from '@raft/base/helpers';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { healthStatus } from './health/status.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
+import { machineInsightOf } from './monitoring/machine-insight.js';
 import { readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
@@ -176,6 +186,11 @@ export abstract class ReportingNode {
   /** The users of the state machine, for servers. Undefined unless the state machine is the key-value map. */
   get access(): StateAccess | undefined {
     return this.parts.options.hooks.access;
+  }
+
+  /** @internal */
+  get machineInsight(): MachineInsight {
+    return machineInsightOf(this.parts.options, this);
   }
 
   /** The transport's metrics since its start; null if it collects none. */

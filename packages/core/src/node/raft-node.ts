@@ -57,7 +57,7 @@ import { observedRead } from './telemetry/read-metrics.js';
 import { traceField } from './telemetry/trace-field.js';
 import { ApplyCall, checkedFence } from './writes/apply-call.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
-import { encodeCommand } from './writes/commands.js';
+import { encodeCommand, prepared } from './writes/commands.js';
 import { SessionCalls } from './writes/session-proposer.js';
 import { timedCheck } from './writes/timed-check.js';
 
@@ -250,7 +250,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return new Promise((resolve, reject) => {
       const runtime = this.lifecycle.running();
       const timeoutMs = timeoutOf(options, this.options.applyTimeoutMs);
-      const encoded = encodeCommand(command, this.options);
+      const proposed = prepared(command, this.options);
+      const encoded = encodeCommand(proposed, this.options);
       const data = sharesMemory(this.options.codec) ? runtime.proposals.staging.copy(encoded) : encoded;
       const { term, forward = true } = options ?? {};
       const call = new ApplyCall<R>(
@@ -262,7 +263,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
         resolve,
         reject,
       );
-      call.needs = timedCheck(command, data, this.options);
+      call.needs = timedCheck(proposed, data, this.options);
       runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     });
   }

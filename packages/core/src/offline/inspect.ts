@@ -7,7 +7,7 @@ import { openStorage } from '../disk/open-storage.js';
 import { corruptRecord, readRecord } from '../disk/record.js';
 import type { StoredSnapshot } from '../disk/snapshot-store.js';
 import { decodeConfiguration } from '../log/configuration.js';
-import { decodeRequest } from '../log/session-entry.js';
+import { commandOf, decodeRequest } from '../log/session-entry.js';
 import type { LogPosition } from '../log/terms.js';
 import { readState, withStorage } from './open.js';
 
@@ -103,10 +103,11 @@ export async function* readStoredLog(
 
 function decodeEntry(entry: LogEntry): StoredEntry {
   const { type, data } = entry;
-  const nothing = { command: null, session: null, configuration: null };
-  if (type === EntryType.normal) return { ...entry, ...nothing, command: data };
-  if (type === EntryType.config) return { ...entry, ...nothing, configuration: decodeConfiguration(data) };
-  if (type !== EntryType.session) return { ...entry, ...nothing };
-  const { id, sequence, command } = decodeRequest(data);
-  return { ...entry, ...nothing, session: { id, sequence }, command: sequence === 0 ? null : command };
+  const request = type === EntryType.session ? decodeRequest(data) : null;
+  return {
+    ...entry,
+    command: commandOf(entry),
+    session: request && { id: request.id, sequence: request.sequence },
+    configuration: type === EntryType.config ? decodeConfiguration(data) : null,
+  };
 }

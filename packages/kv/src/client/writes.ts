@@ -2,13 +2,14 @@
 
 import { isUint8Array } from 'node:util/types';
 import { type ApplyOptions, type ApplyResult, RaftError } from '@raft/base';
+import { errorOfMap } from '@raft/base/helpers';
 import type { JsonValue } from '../json.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvExpectation, KvResult } from '../types.js';
 import { rules } from './arguments.js';
 import { fromWire, txnToWire } from './bytes.js';
 import type { KvDone, KvSetOptions, KvWritten } from './call-types.js';
-import { checked, inOrder, type KvNode, notProposed, typedError } from './node.js';
+import { checked, inOrder, type KvNode, notProposed } from './node.js';
 import { inWaves, maxPendingCalls } from './parts.js';
 import { withOwnValues } from './plain-value.js';
 
@@ -20,7 +21,7 @@ export async function applyWrite<V>(
   try {
     return written<V>(await node.apply(checked(command), inOrder(node, options)));
   } catch (error) {
-    throw typedError(error);
+    throw errorOfMap(error);
   }
 }
 
@@ -39,7 +40,7 @@ export async function setMany<Value>(
     const send = (wave: readonly KvCommand[]) => node.applyMany(wave, inOrder(node, call && rules.write.pick(call)));
     return (await (isNumbered ? send(commands) : inWaves(commands, send))).map((outcome) =>
       outcome.status === 'rejected'
-        ? { status: 'rejected', reason: typedError(outcome.reason) }
+        ? { status: 'rejected', reason: errorOfMap(outcome.reason) }
         : { status: 'fulfilled', value: done(written(outcome.value)) },
     );
   }

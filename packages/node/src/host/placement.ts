@@ -2,15 +2,15 @@ import { workerData } from 'node:worker_threads';
 import { RaftError } from '@raft/core';
 import { isOwnDiscovery, type JoinAsMember } from '../join-options.js';
 import { applicationFileOf, ownModuleAdvice } from '../machines/application-module.js';
-import { allOf, isExported, type LoadedMachine, type Machines, mapMachines } from '../machines/source.js';
+import { allOf, isDefinition, isExported, type LoadedMachine, type Machines, mapMachines } from '../machines/source.js';
 import { untilLoaded } from './loading.js';
 import { Thread, type ThreadOptions } from './thread.js';
 import { bundlerAdvice, threadFile } from './thread-file.js';
 import { hasOtherPreloads } from './worker.js';
 
 /**
- * Gives a member its thread. If only the application can load its state machines, it runs in the application's event
- * loop.
+ * Gives a member its thread. If only the application can load its definitions, as under a test runner, it runs in the
+ * application's event loop.
  */
 export async function placeMember(
   options: JoinAsMember,
@@ -25,6 +25,7 @@ export async function placeMember(
   };
   const runHere = (): Thread => new Thread({ ...common, runs: { ...loaded, ...own } });
   if (wantsThread === false) return runHere();
+  rejectImportedClass(loaded);
   let why = await obstacleOf(allOf(loaded), wantsThread === true);
   if (why === undefined) {
     const file = threadFile();
@@ -52,6 +53,17 @@ export async function placeMember(
   return runHere();
 }
 
+/** No thread can load a class, function or instance that is given as a value, whatever runs the application. */
+function rejectImportedClass({ stateMachine, machines = {} }: Machines<LoadedMachine>): void {
+  const named = Object.entries(machines).map(([name, one]) => [`machines.${name}`, one] as const);
+  for (const [option, one] of [['stateMachine', stateMachine] as const, ...named]) {
+    if (one === undefined || one.location !== undefined || isDefinition(one.made)) continue;
+    const problem = `${option} is not given by URL, so the member would run in the application's event loop, where a stall can cost an election or a lock`;
+    const next = `Make the class the default export of a module, and give new URL('./machine.js', import.meta.url). To run the member in this event loop, set thread: false`;
+    throw new RaftError('RAFT_INVALID_CONFIG', `${problem}. ${next}`);
+  }
+}
+
 function warn({ logger }: Pick<ThreadOptions, 'logger'>, message: string): void {
   if (logger === undefined) process.emitWarning(message, 'RaftThreadWarning');
   else logger.warn({}, message);
@@ -61,7 +73,7 @@ function warn({ logger }: Pick<ThreadOptions, 'logger'>, message: string): void 
 async function obstacleOf(machines: readonly LoadedMachine[], demandsThread: boolean): Promise<string | undefined> {
   for (const { location, made } of machines) {
     if (location === undefined) {
-      return `a state machine is given as an object, or is in the application's entry file. Give a definition \`module: import.meta.url\`, or give its URL. ${ownModuleAdvice}`;
+      return `a definition has no \`module\`, or is in the application's entry file. Give it \`module: import.meta.url\`, or give its URL. ${ownModuleAdvice}`;
     }
     const file = await applicationFileOf(location.url);
     // A module may import code that calls `joinCluster` without running it. `thread: true` asserts that this is so.

@@ -26,6 +26,18 @@ import {
   wholeMachine,
 } from '@raft/base/helpers';
 import {
+  codecsOf,
+  type EncodingAnswer,
+  type MachineCodecs,
+  type MachineResult,
+  notDeployed,
+  type Packed,
+  pack,
+  packResult,
+  unpack,
+  unpackRequest,
+} from '@raft/client/internal';
+import {
   type AppliedEntry,
   CommandRejected,
   type EntryContext,
@@ -35,17 +47,6 @@ import {
   type WatchContext,
   type Watcher,
 } from '@raft/core';
-import {
-  codecsOf,
-  type MachineCodecs,
-  type MachineResult,
-  notDeployed,
-  type Packed,
-  pack,
-  packResult,
-  unpack,
-  unpackRequest,
-} from './messages.js';
 import type { Chunks } from './sections.js';
 import type { StateMachineParts } from './source.js';
 
@@ -64,6 +65,8 @@ export class HostedMachine {
   version = 0;
   /** The version at which the state machine would start; 0 while some member lacks it. */
   startVersion = 0;
+  /** The size of its section in the last snapshot that was written or restored. */
+  snapshotBytes: number | undefined;
   /** Set by the node at its start. */
   checks: InstanceChecks | undefined;
   readonly #codecs: MachineCodecs;
@@ -166,6 +169,28 @@ export class HostedMachine {
     });
   }
 
+  /** A class can only be measured by its snapshot. */
+  get size(): number | undefined {
+    return this.machine.raftHooks?.sizes?.()[wholeMachine] ?? this.snapshotBytes;
+  }
+
+  get encoding(): EncodingAnswer {
+    // The definitions of every release have this hook, and no class needs it.
+    if (this.machine.raftHooks?.tryMigration !== undefined) return { encoding: 'definition' };
+    const { commands, values } = this.#codecs;
+    return { encoding: sharesMemory(commands) || sharesMemory(values) ? 'own' : 'json' };
+  }
+
+  /** Encodes a command again, which runs its schema. */
+  withSchema(data: Packed): Packed {
+    const { commands } = this.#codecs;
+    return pack(unpackRequest(data, commands), commands);
+  }
+
+  isLargeCommand(data: Packed): boolean {
+    return this.machine.raftHooks?.isLargeCommand?.(unpackRequest(data, this.#codecs.commands)) === true;
+  }
+
   check(data: Packed): CommandNeeds {
     const { machine } = this;
     const command = unpackRequest(data, this.#codecs.commands);
@@ -175,8 +200,14 @@ export class HostedMachine {
   }
 
   nameOf(data: Packed, kind: 'command' | 'query'): CallName {
-    const request = unpackRequest(data, kind === 'command' ? this.#codecs.commands : this.#codecs.values);
-    return { machine: this.name, type: commandTypeOf(request), bytes: Buffer.byteLength(data ?? '', 'base64') };
+    const name = { machine: this.name, bytes: typeof data === 'string' ? Buffer.byteLength(data, 'base64') : 0 };
+    try {
+      const request = unpackRequest(data, kind === 'command' ? this.#codecs.commands : this.#codecs.values);
+      return { ...name, type: commandTypeOf(request) };
+    } catch {
+      // An attempt with a call that cannot be decoded is still one on this state machine.
+      return name;
+    }
   }
 
   apply(data: Packed, entry: AppliedEntry<unknown>): MachineResult | Promise<MachineResult> {

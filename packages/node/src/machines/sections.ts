@@ -16,11 +16,21 @@ function lengthOf({ length }: { readonly length: number }): Buffer {
   return bytes;
 }
 
-export async function* writeSections(header: object, streams: readonly Chunks[]): AsyncGenerator<Uint8Array> {
+/** `onSection` gets the position in `streams` and the size of each that has been written. */
+export async function* writeSections(
+  header: object,
+  streams: readonly Chunks[],
+  onSection: (position: number, bytes: number) => void,
+): AsyncGenerator<Uint8Array> {
   try {
     yield withMachinesMagic;
-    for (const stream of [[Buffer.from(JSON.stringify(header))], ...streams]) {
-      for await (const chunk of stream) if (chunk.length > 0) yield* [lengthOf(chunk), chunk];
+    for (const [i, stream] of [[Buffer.from(JSON.stringify(header))], ...streams].entries()) {
+      let bytes = 0;
+      for await (const chunk of stream) {
+        bytes += chunk.length;
+        if (chunk.length > 0) yield* [lengthOf(chunk), chunk];
+      }
+      if (i > 0) onSection(i - 1, bytes);
       yield lengthOf([]);
     }
   } finally {
@@ -33,6 +43,8 @@ export async function closeAll(streams: readonly Chunks[]): Promise<void> {
 }
 
 export class SectionReader {
+  /** The size of the last section that was read. */
+  sectionBytes = 0;
   readonly #input: AsyncIterator<Uint8Array>;
   readonly #queue = new ByteQueue();
   #isInSection = false;
@@ -50,6 +62,7 @@ export class SectionReader {
   /** Passes the next section to `read`, which need not read all of it. */
   async section<T>(read: (stream: Stream) => T | Promise<T>): Promise<T> {
     this.#isInSection = true;
+    this.sectionBytes = 0;
     const result = await read(this.#chunks());
     for await (const _ of this.#chunks());
     return result;
@@ -63,6 +76,7 @@ export class SectionReader {
   async *#chunks(): AsyncGenerator<Uint8Array> {
     while (this.#isInSection) {
       const length = (await this.#take(4)).readUInt32LE();
+      this.sectionBytes += length;
       if (length === 0) this.#isInSection = false;
       else yield await this.#take(length);
     }

@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { OptionRules } from '@raft/base/helpers';
 import { type Codec, RaftError, type StateMachine } from '@raft/core';
 import { applicationFileOf, ownModuleAdvice, unlessStuck } from './application-module.js';
 
@@ -73,6 +74,14 @@ export function machinesProblem(machines: unknown): string | undefined {
     if (problem !== undefined) return `an object whose '${name}' is ${problem}`;
   }
   return undefined;
+}
+
+export function checkOneForm(
+  { stateMachine, machines }: Machines<unknown> | Readonly<Record<string, unknown>>,
+  rules: Pick<OptionRules, 'error'>,
+): void {
+  if (!stateMachine || !machines) return;
+  throw rules.error('takes either stateMachine, which replaces the map, or machines, which run beside it');
 }
 
 async function exportsOf(url: string): Promise<Record<string, unknown>> {

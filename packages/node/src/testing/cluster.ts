@@ -1,8 +1,16 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
+import type { MachineNode } from '@raft/client/internal';
 import type { JsonFields, JsonValue, KvClient } from '@raft/kv';
-import { type MachineNode, type MachineSources, machineNode, type WithMachines } from '../machines/client.js';
-import { instantiate, loadMachine, type MachineSource, type Machines, mapMachines } from '../machines/source.js';
+import { type MachineSources, machineNode, type WithMachines } from '../machines/client.js';
+import {
+  checkOneForm,
+  instantiate,
+  loadMachine,
+  type MachineSource,
+  type Machines,
+  mapMachines,
+} from '../machines/source.js';
 import { type ClusterService, withService } from '../service/api.js';
 import { EagerWakes } from './eager-wakes.js';
 import { startMember } from './member.js';
@@ -46,14 +54,14 @@ export interface TestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = 
  * ```
  */
 export function createTestCluster<M extends MachineSources>(
-  options: TestClusterOptions & { readonly machines: M } & Pick<Machines<MachineSource>, 'stateMachine'>,
+  options: TestClusterOptions & { readonly machines: M },
 ): Promise<{ addProcess(): TestProcess & WithMachines<M> } & TestCluster & WithMachines<M>>;
 /** With typed values in the map, and typed machines: `createTestCluster<V, typeof machines>(…)`. */
 export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V>, M extends MachineSources>(
-  options: TestClusterOptions & { readonly machines: M } & Pick<Machines<MachineSource>, 'stateMachine'>,
+  options: TestClusterOptions & { readonly machines: M },
 ): Promise<{ addProcess(): TestProcess<V> & WithMachines<M> } & TestCluster<V> & WithMachines<M>>;
 export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
-  options: TestClusterOptions & { readonly stateMachine: MachineSource } & Machines<MachineSource>,
+  options: TestClusterOptions & { readonly stateMachine: MachineSource },
 ): Promise<TestCluster<V> & MachineNode>;
 export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
   options?: TestClusterOptions & Machines<MachineSource>,
@@ -62,6 +70,7 @@ export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<
 export function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster>;
 export async function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster> {
   const { now, handlerWaitMs } = rules.create.check(options, arguments[1]) ?? {};
+  checkOneForm(options ?? {}, rules.create);
   const start = timeOf(now ?? Date.now());
   const time = new VirtualTime(start, handlerWaitMs ?? defaultHandlerWaitMs);
   const loaded = await mapMachines(options ?? {}, loadMachine);

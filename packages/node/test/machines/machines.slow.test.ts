@@ -70,8 +70,24 @@ it('adds a state machine by a rolling deploy, under writes', async () => {
 }, 180_000);
 
 describe('the option thread', () => {
-  it('for a state machine that cannot run in a thread: true throws, unset warns, and false is silent', async () => {
-    const options = { dir: newFolder(), machines: { alarm: Alarm } };
+  it.each([
+    ['a class', Alarm],
+    ['an instance', new Alarm()],
+    ['a function', () => new Alarm()],
+  ])('must be false for %s that is not given by URL', async (_, alarm) => {
+    for (const [given, option] of [
+      [{ machines: { bank, alarm } }, 'machines.alarm'],
+      [{ stateMachine: alarm }, 'stateMachine'],
+    ]) {
+      await expect(joinCluster({ dir: newFolder(), ...given })).rejects.toMatchObject({
+        code: 'RAFT_INVALID_CONFIG',
+        message: expect.stringMatching(`^${option} is not given by URL.*new URL.*thread: false`),
+      });
+    }
+  });
+
+  it('for a definition that cannot run in a thread: true throws, unset warns, and false is silent', async () => {
+    const options = { dir: newFolder(), machines: { bank: { ...bank, module: undefined } } };
     await expect(joinCluster({ ...options, thread: true })).rejects.toThrow('cannot run in a thread');
     for (const thread of [undefined, false]) {
       const logger = recordingLogger();

@@ -1,3 +1,4 @@
+import { clusterAsker } from '@raft/client/internal';
 import { queue } from '@raft/coordination';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
@@ -5,7 +6,6 @@ import { defineStateMachine } from '@raft/state-machine';
 import { describe, expect, it } from 'vitest';
 import { machineNode } from '../../src/machines/client.ts';
 import { MapWithMachines } from '../../src/machines/map-with-machines.ts';
-import { clusterAsker } from '../../src/machines/not-deployed.ts';
 import { createTestCluster } from '../../src/testing/cluster.ts';
 import { inVirtualTime, sleep } from '../pairs/world.ts';
 import Alarm from '../support/alarm.mjs';
@@ -77,10 +77,15 @@ describe('in a test cluster', () => {
   });
 
   it('what a command or query throws is a rejection with its name and code', async () => {
-    await using cluster = await createTestCluster({ machines: { seats, Seats }, stateMachine: Seats });
-    for (const client of [cluster.machines.seats, cluster.machines.Seats, cluster]) await expectOwnErrors(client);
+    await using cluster = await createTestCluster({ stateMachine: Seats });
+    await using beside = await createTestCluster({ machines: { seats, Seats } });
+    for (const client of [beside.machines.seats, beside.machines.Seats, cluster]) await expectOwnErrors(client);
     const reason = new Error('the caller has given up');
     await expect(cluster.read('error', { signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
+  });
+
+  it('stateMachine and machines together are rejected, as on a member', async () => {
+    await expect(createTestCluster({ stateMachine: bank, machines: { bank } })).rejects.toThrow('takes either');
   });
 
   it('the stateMachine option accepts a state machine definition, whose client can then apply commands', async () => {

@@ -1,7 +1,7 @@
+import { pack } from '@raft/client/internal';
 import { jsonCodec } from '@raft/core';
 import { expect, it } from 'vitest';
 import { HostedMachine } from '../../src/machines/hosted-machine.ts';
-import { pack } from '../../src/machines/messages.ts';
 
 /** The first query of a state machine that is yet to migrate takes a snapshot of its initial state. */
 function firstQuery(snapshot) {

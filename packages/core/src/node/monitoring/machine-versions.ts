@@ -3,16 +3,16 @@ import type { MachineHooks, PartVersions } from '@raft/base/helpers';
 import type { MemberCodes } from '../limits/member-codes.js';
 
 /** The name under which a state machine is shown if it runs in place of the key-value map. */
-const soleName = 'stateMachine';
+export const soleName = 'stateMachine';
 
 type Hooks = Pick<MachineHooks, 'parts' | 'access'>;
 
-/**
- * The versions of the application's own state machines. The built-in key-value map, recognized by its `access` hook, is
- * left out.
- */
+/** Whether the node runs one state machine in place of the key-value map, which is recognized by its `access` hook. */
+export const isSole = (hooks: Hooks): boolean => hooks.access === undefined && hooks.parts === undefined;
+
+/** The versions of the application's own state machines. The built-in key-value map is left out. */
 export function ownVersions(hooks: Hooks, applicationVersion: number, parts: PartVersions = {}): PartVersions {
-  return hooks.access === undefined && hooks.parts === undefined ? { [soleName]: applicationVersion } : parts;
+  return isSole(hooks) ? { [soleName]: applicationVersion } : parts;
 }
 
 /** Each state machine that the cluster (`current`), this process (`own`) or a member has. */

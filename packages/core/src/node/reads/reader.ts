@@ -25,7 +25,10 @@ export interface ReadSource extends NodeContext {
   readonly reads: ReadIndexes;
   readonly applied: AppliedIndex;
   readonly machineCalls: MachineCalls;
-  readonly runner: { readonly instance: Pick<InstanceChecks, 'reading'> };
+  readonly runner: {
+    readonly instance: Pick<InstanceChecks, 'reading'>;
+    readonly bugs: { report(thrown: unknown, kind: 'query', query: unknown): void };
+  };
   leaseUntil(): number;
 }
 
@@ -160,7 +163,7 @@ export class Consistencies {
   }
 
   private query<Q, A>(call: ReadCall<Q, A>, startedAt: number): void {
-    const { calls, applied } = this.source;
+    const { applied } = this.source;
     const index = applied.current;
     const { gate } = call.options;
     try {
@@ -177,8 +180,13 @@ export class Consistencies {
       if (!isPromiseLike(value)) this.answered(call, value, index);
       else this.awaitQuery(call, value, index, startedAt);
     } catch (error) {
-      calls.reject(call, error);
+      this.failed(call, call.query, error);
     }
+  }
+
+  private failed<Q, A>(call: ReadCall<Q, A>, query: Q, error: unknown): void {
+    this.source.runner.bugs.report(error, 'query', query);
+    this.source.calls.reject(call, error);
   }
 
   /** Retries the query on the current state. That is at least as fresh as the state that the read has waited for. */
@@ -198,7 +206,7 @@ export class Consistencies {
         if (next.done === true) this.answered(call, next.value, index);
         return next.done === true;
       } catch (error) {
-        this.source.calls.reject(call, error);
+        this.failed(call, call.query, error);
         return true;
       }
     });
@@ -210,7 +218,7 @@ export class Consistencies {
    * block the node.
    */
   private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number, startedAt: number): void {
-    const { applied, calls, clock, logger, options, machineCalls } = this.source;
+    const { applied, clock, logger, options, machineCalls } = this.source;
     const { query } = call;
     const release = applied.beginQuery();
     const endCall = machineCalls.begin('query', startedAt, () => this.detailsOf(query));
@@ -241,7 +249,7 @@ export class Consistencies {
       },
       (error: unknown) => {
         finish();
-        calls.reject(call, error);
+        this.failed(call, query, error);
       },
     );
   }

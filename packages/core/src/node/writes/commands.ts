@@ -35,6 +35,11 @@ export class EncodedCommand {
   ) {}
 }
 
+/** A caller's command as it is to be proposed: see `MachineHooks.prepare`. */
+export function prepared<C>(command: C, { hooks }: CommandOptions<C>): C {
+  return hooks.prepare === undefined ? command : (hooks.prepare(command) as C);
+}
+
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
   const { codec, hooks, maxCommandBytes, maxLargeCommandBytes } = options;

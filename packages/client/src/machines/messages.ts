@@ -1,12 +1,23 @@
 /** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
 
+import { type Codec, jsonCodec, RaftError } from '@raft/base';
 import { encodeExactly, machineRejections } from '@raft/base/helpers';
-import { type Codec, jsonCodec, RaftError } from '@raft/core';
 
 export interface MachineCall {
   readonly type: 'machine';
   readonly name: string;
   readonly data: Packed;
+  /** In a command: its sender lacks the definition, so the member that proposes it must run the schema. */
+  readonly needsSchema?: true;
+  /** In a query: the member responds with an `EncodingAnswer`, and ignores `data`. */
+  readonly asksEncoding?: true;
+}
+
+/** How a state machine encodes its calls. `own` is a codec that only its module has. */
+export type Encoding = 'definition' | 'json' | 'own';
+
+export interface EncodingAnswer {
+  readonly encoding: Encoding;
 }
 
 /** The base64 of a codec's bytes; null for `undefined`. */

@@ -12,7 +12,6 @@ export function beforeNextWrite(send: () => void): void {
   sendHeld = send;
 }
 
-/** @internal */
 export function sendHeldWrites(): void {
   const send = sendHeld;
   sendHeld = undefined;

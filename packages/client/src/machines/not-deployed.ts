@@ -2,7 +2,7 @@
  * The error for a call of a state machine that is not deployed everywhere. A member that has the state machine
  * checks its commands itself. This file covers queries, and calls through members that lack the state machine.
  */
-import { type ClusterInfo, type NodeInfo, RaftError } from '@raft/core';
+import { type ClusterInfo, type NodeInfo, RaftError } from '@raft/base';
 import { notDeployed } from './messages.js';
 
 /**
@@ -39,7 +39,7 @@ const unknownToMap = /a (?:command's type must be set, cas|query's type must be 
  * errors of a state machine that uses the same words: only `validate` gives a command `RAFT_INVALID_COMMAND`, and what a
  * query throws is `RAFT_COMMAND_REJECTED`.
  */
-function hasReachedMap({ code, message, details }: RaftError, kind: CallKind): boolean {
+export function hasReachedMap({ code, message, details }: RaftError, kind: CallKind): boolean {
   if (kind === 'query') return code === 'RAFT_INVALID_COMMAND' && unknownToMap.test(message);
   const reason: { readonly code?: unknown; readonly problem?: unknown } = Object(details.reason);
   const isInvalid = code === 'RAFT_COMMAND_REJECTED' && reason.code === 'INVALID_COMMAND';
