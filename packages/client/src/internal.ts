@@ -21,3 +21,4 @@ export {
 } from './machines/messages.js';
 export { type AskCluster, clusterAsker } from './machines/not-deployed.js';
 export type { ClientOf, MachineNode, UntypedMachine } from './machines/types.js';
+export { rules as clientRules } from './rules.js';

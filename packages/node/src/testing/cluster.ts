@@ -13,6 +13,7 @@ import {
 } from '../machines/source.js';
 import { type ClusterService, withService } from '../service/api.js';
 import { EagerWakes } from './eager-wakes.js';
+import { checkInPlaceOfMap, withCheckedOptions } from './like-a-member.js';
 import { startMember } from './member.js';
 import { defaultHandlerWaitMs, isDuration, rules, type TestClusterOptions, timeOf } from './options.js';
 import { clusterStopped, startProcess, type TestProcess } from './process.js';
@@ -75,6 +76,7 @@ export async function createTestCluster(options?: TestClusterOptions & Machines<
   const time = new VirtualTime(start, handlerWaitMs ?? defaultHandlerWaitMs);
   const loaded = await mapMachines(options ?? {}, loadMachine);
   const { stateMachine, machines } = await mapMachines(loaded, instantiate);
+  if (stateMachine !== undefined) checkInPlaceOfMap(stateMachine);
   const machine = new EagerWakes(
     { ...machines, ...(stateMachine && { stateMachine }) },
     stateMachine && 'stateMachine',
@@ -103,7 +105,8 @@ export async function createTestCluster(options?: TestClusterOptions & Machines<
   const cluster: Omit<TestCluster, keyof ClusterService> = {
     kv: own.process.kv,
     ...(options?.machines && { machines: own.process.machines }),
-    ...(loaded.stateMachine && machineNode(member as MachineNode, 'stateMachine', loaded.stateMachine)),
+    ...(loaded.stateMachine &&
+      withCheckedOptions(machineNode(member as MachineNode, 'stateMachine', loaded.stateMachine))),
     async advance(ms) {
       if (!isDuration(ms)) {
         const given = typeof ms === 'number' || ms === undefined ? ms : `a value of type ${typeof ms}`;

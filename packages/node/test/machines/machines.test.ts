@@ -88,6 +88,24 @@ describe('in a test cluster', () => {
     await expect(createTestCluster({ stateMachine: bank, machines: { bank } })).rejects.toThrow('takes either');
   });
 
+  it('a stateMachine that a member rejects is rejected', async () => {
+    const stateMachine = Object.assign(new Alarm(), { onWake: undefined });
+    await expect(createTestCluster({ stateMachine })).rejects.toThrow('both nextWakeTime and onWake');
+  });
+
+  it.each(['machines', 'stateMachine'])(
+    'with %s, a misspelt option of a call is rejected, as on a member',
+    async (form) => {
+      await using cluster = await createTestCluster({ [form]: form === 'machines' ? { bank } : bank });
+      const client = cluster.machines?.bank ?? bank.client(cluster);
+      await expect(client.apply('book', 1n, { timeout: 5 })).rejects.toThrow('timeoutMs');
+      await expect(client.read('balance', null, { consistency: 'fast' })).rejects.toMatchObject({
+        code: 'RAFT_VALIDATION',
+      });
+      expect((await client.read('balance')).value).toBe(0n);
+    },
+  );
+
   it('the stateMachine option accepts a state machine definition, whose client can then apply commands', async () => {
     await using cluster = await createTestCluster({ stateMachine: bank });
     expect((await bank.client(cluster).apply('book', 2n)).value).toBe(2n);
