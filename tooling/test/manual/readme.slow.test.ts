@@ -1,4 +1,4 @@
-/** The README's programs with `joinCluster` run in `verify -- install`. */
+/** The README's programs with the map run in `verify -- install`. */
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -25,6 +25,14 @@ it.each([
   writeFileSync(join(cwd, 'total.mjs'), program.replace('7001 + i', `[${await freePorts(3)}][i]`));
   expect(await outputOf(process.execPath, ['total.mjs'], { cwd })).toMatch(/^42$/m);
   expect(await outputOf(process.execPath, ['total.mjs'], { cwd })).toMatch(/^84$/m);
+});
+
+it("the README's first program keeps its seat", async () => {
+  const cwd = newFolder();
+  symlinkSync(join(root, 'tooling/node_modules'), join(cwd, 'node_modules'));
+  for (const name of ['seats.mts', 'hold.mts']) writeFileSync(join(cwd, name), printedProgram(name, undefined, 'ts'));
+  expect((await outputOf(process.execPath, ['hold.mts'], { cwd })).trim()).toBe('1 held');
+  expect((await outputOf(process.execPath, ['hold.mts'], { cwd })).trim()).toBe('4A is taken\n1 held');
 });
 
 it("the README's install command covers all its programs", () => {

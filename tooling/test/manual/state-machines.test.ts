@@ -14,7 +14,6 @@ const workloads = {
   Counter: { command: number, queries: [null] },
   Votes: { command: name, queries: names },
   Accounts: bookings(names),
-  Auction: { command: (random) => number(random) * number(random), queries: [null] },
 };
 
 /** The classes of the manual that have a `restore` method. */

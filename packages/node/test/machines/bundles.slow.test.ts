@@ -10,7 +10,7 @@ import { newFolder } from '../../../../tooling/vitest/member-setting.ts';
 const rolldown = join(root, 'node_modules/rolldown/bin/cli.mjs');
 const blockOf = (page, text) => readPage(root, page).blocks.find(({ code }) => code.includes(text)).code;
 const recipe = blockOf('docs/guides/frameworks.md', '// rolldown.config.mjs');
-const bank = blockOf('docs/guides/state-machines.md', '// bank.ts');
+const bank = blockOf('packages/state-machine/README.md', '// bank.ts');
 
 /** Each start of the application, in any thread, adds a character to the file `starts`. */
 const counted = `import { appendFileSync } from 'node:fs';
