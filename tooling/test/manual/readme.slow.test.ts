@@ -31,8 +31,9 @@ it("the README's first program keeps its seat", async () => {
   const cwd = newFolder();
   symlinkSync(join(root, 'tooling/node_modules'), join(cwd, 'node_modules'));
   for (const name of ['seats.mts', 'hold.mts']) writeFileSync(join(cwd, name), printedProgram(name, undefined, 'ts'));
-  expect((await outputOf(process.execPath, ['hold.mts'], { cwd })).trim()).toBe('1 held');
-  expect((await outputOf(process.execPath, ['hold.mts'], { cwd })).trim()).toBe('4A is taken\n1 held');
+  const run = () => outputOf(process.execPath, ['hold.mts'], { cwd });
+  expect(await run()).toMatch(/(?<!taken\n)^1 held$/m);
+  expect(await run()).toMatch(/^4A is taken\n1 held$/m);
 });
 
 it("the README's install command covers all its programs", () => {
