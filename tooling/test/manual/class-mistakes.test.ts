@@ -1,11 +1,11 @@
-/** Writes mistakes into the class of docs/guides/state-machine-class.md, and checks that the kit names each. */
+/** Writes mistakes into the class of docs/reference/state-machines.md#a-class, and checks that the kit names each. */
 import { stateMachineConformance } from '@raft/testing/state-machine';
 import { expect, it } from 'vitest';
 import { printedProgram } from '../../verify/install/manual.mjs';
 import { bookings, classIn } from './classes.ts';
 
 // As the guide advises, the test makes the parts of the snapshot smaller.
-const printed = printedProgram('accounts.mts', 'state-machine-class.md', 'ts').replaceAll('1_000', '1');
+const printed = printedProgram('accounts.mts', '../reference/state-machines.md', 'ts').replaceAll('1_000', '1');
 const reader = /const decoder = [\s\S]*?inside a line'\);\n/;
 const inPlace = [
   ['Object.freeze(account)', 'Object.assign(this.accounts.get(id) ?? {}, account)'],

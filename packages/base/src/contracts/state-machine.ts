@@ -53,7 +53,7 @@ export interface Watcher<E = unknown> {
  * `apply` must be deterministic, depending only on the entry and the state: no clock, no randomness, and no I/O whose
  * result may differ between nodes. Give every node a new instance, also for a restart.
  *
- * docs/guides/state-machine-class.md has a complete class to copy, its rules and its test.
+ * docs/reference/state-machines.md#a-class has a complete class to copy, its rules and its test.
  */
 export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown> {
   /**

@@ -3,7 +3,7 @@ import { type InstanceChecks, isMethod } from '@raft/base/helpers';
 import { RestoreStream } from '../../util/restore-stream.js';
 import type { NodeOptions } from '../context/context.js';
 
-const guide = 'see docs/guides/state-machine-class.md#the-rules';
+const guide = 'see docs/reference/state-machines.md#the-rules';
 
 /** The node whose state an instance has, as a token that does not keep that node in memory. Null for the initial state. */
 interface Usage {

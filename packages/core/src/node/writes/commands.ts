@@ -24,7 +24,7 @@ type CommandOptions<C> = NodeContext<C>['options'];
 /** A throw is how `validate` rejects a command, but from `versionOf` it is a mistake that the error must name. */
 const inVersionOf = 'versionOf() of the state machine failed on it: ';
 const withoutApply =
-  'the state machine has no apply(), so it takes no commands: see docs/guides/state-machine-class.md';
+  'the state machine has no apply(), so it takes no commands: see docs/reference/state-machines.md#a-class';
 
 /** A valid command as it was at its call. The caller may change `original` while the command waits or is retried. */
 export class EncodedCommand {
