@@ -24,13 +24,15 @@ export interface CheckOptions {
  * the handler has touched, unless the draft now lies deeper than before, or in a second place.
  */
 export function checkValue(value: unknown, name: string, options: CheckOptions): void {
+  // Most payloads and results are such values.
+  if (value === undefined || typeof value === 'number' || typeof value === 'boolean') return;
   new Check(name, options).visit(value, false);
 }
 
 class Check {
   readonly #path: unknown[];
   /** The objects so far, apart from drafts, and the objects and drafts on the current path. */
-  readonly #seen = new Set<object>();
+  #seen: Set<object> | undefined;
   readonly #ancestors: object[] = [];
   #expansion = 0;
   readonly #options: CheckOptions;
@@ -55,12 +57,13 @@ class Check {
     if (typeof value === 'string') this.#expand(Math.floor(value.length / charactersPerUnit));
     if (!isObject(value)) return;
 
-    const isSeen = draft === undefined ? this.#seen.has(value) : draft.checkedBy === this;
+    const isSeen = draft === undefined ? this.#seen?.has(value) === true : draft.checkedBy === this;
     if (isSeen && this.#ancestors.includes(draft ?? value))
       this.#fail('closes a cycle', 'refer to the object by a key');
     const repeats = isRepeat || isSeen;
     this.#ancestors.push(draft ?? value);
     if (draft === undefined) {
+      this.#seen ??= new Set();
       this.#seen.add(value);
       this.#visitEntries(this.#open(value, repeats), repeats);
     } else {
