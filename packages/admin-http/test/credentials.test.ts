@@ -146,7 +146,7 @@ it('the audit log names the member of a change, marks a dry run, and has no addr
   ]);
 });
 
-it("a state machine's own rejection reaches the caller, and is audited without changes", async () => {
+it("a state machine's own rejection reaches the caller, and is audited with its code", async () => {
   const audit = [];
   const apply = () => {
     throw new CommandRejected('not today');
@@ -154,7 +154,9 @@ it("a state machine's own rejection reaches the caller, and is audited without c
   const node = await startNode({ apply, async *snapshot() {}, async restore() {} });
   const { post } = apiOf(node, { access: newAccess({ onAudit: (record) => audit.push(record) }) });
   expect(await jsonOf(post('/apply', { command: 1 }, as('write')))).toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
-  expect(audit.map(({ who, changes = [] }) => [who, changes])).toEqual([['write', []]]);
+  expect(audit.map(({ who, changes = [] }) => [who, changes])).toEqual([
+    ['write', ['change the state machine "stateMachine" (RAFT_COMMAND_REJECTED)']],
+  ]);
 });
 
 it("a rejection's reason lacks what JSON would change", async () => {

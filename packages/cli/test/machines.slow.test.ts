@@ -24,6 +24,7 @@ it("status shows each state machine's own version and size, and calls the map's 
     const text = await status();
     expect(text).toContain('state machine notes: version 1, about 512 KiB');
     expect(text).toMatch(/with the map at version \d+.*the map takes 0 B/s);
+    expect((await raft(['--dir', dir, 'health'])).out).toContain('the map takes 0 B');
     await raft(['--dir', dir, 'snapshot']);
     expect(await status()).toContain('state machine alarm: version 1, about 100.1 KiB');
   }

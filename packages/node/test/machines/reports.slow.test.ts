@@ -73,7 +73,7 @@ it.each([
     const status = (...args) =>
       new Program(process.execPath, [cli, '--endpoint', endpoints, 'status', ...args]).succeeds();
     const [table, json] = await Promise.all([status(), status('-o', 'json')]);
-    expect(table).toContain(`state machine ${name}: version 1; version 2 is held back by forgotten`);
+    expect(table).toContain(`state machine ${name}: version 1, about 17 B; version 2 is held back by forgotten`);
     expect(table).toMatch(new RegExp(`^forgotten .* ${name}=1$`, 'm'));
     const { data } = JSON.parse(json.slice(json.search(/^\{/m), json.search(/^\}/m) + 1));
     expect(data.find(({ id }) => id === 'forgotten')).toMatchObject({
