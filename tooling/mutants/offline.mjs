@@ -211,7 +211,7 @@ export const offline = [
   },
   {
     name: 'the opening of a session is shown as a command',
-    file: 'offline/inspect.ts',
+    file: 'log/session-entry.ts',
     find: 'sequence === 0 ? null : command',
     replace: 'command',
     test: 'offline/open.test.ts',
