@@ -6,7 +6,7 @@
 import { types } from 'node:util';
 import { type Access, access, type Entry } from '../values/containers.js';
 import { type ContainerKind, isObject } from '../values/kinds.js';
-import type { Place } from './plan.js';
+import type { Place } from './place.js';
 
 /** What the drafts of one call of a handler share. */
 export interface Scope {

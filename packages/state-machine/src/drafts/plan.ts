@@ -11,19 +11,7 @@ import { type Change, KeyedChange, LeafChange, ListChange } from './changes.js';
 import { type Draft, draftOf, type Scope } from './draft.js';
 import type { KeyedDraft } from './keyed-draft.js';
 import { hole, ListDraft } from './list-draft.js';
-
-/** Where a plan has met a value: under `key` of `parent`. The `key` of a root is its name. */
-export class Place {
-  constructor(
-    readonly plan: Plan,
-    readonly parent: Place | undefined,
-    readonly key: unknown,
-  ) {}
-
-  get path(): unknown[] {
-    return [...(this.parent?.path ?? []), this.key];
-  }
-}
+import { Place } from './place.js';
 
 export class Plan {
   /** Members come before their container. */
