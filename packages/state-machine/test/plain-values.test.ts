@@ -135,6 +135,17 @@ it.each([
   expectRejected(handler, /cannot compare; compare copy/),
 );
 
+it('a clone that lodash would leave empty is rejected', () => {
+  // lodash makes the empty clone in a function of this name, and fills it only if `util.types` knows the original.
+  const initCloneByTag = (original) => new original.constructor();
+  const cloneIn = (state, original) => void state.list.push(initCloneByTag(original));
+  expectRejected((state) => cloneIn(state, state.numbers), /state.numbers .*lodash cannot clone; call copy/);
+  expectRejected((state) => cloneIn(state, state.map.get('a').tags), /state.map.a.tags .*lodash cannot clone/);
+  const legacy = legacyMachineOf(initial());
+  legacy.apply((state) => cloneIn(state, state.numbers));
+  expect(legacy.state().list.at(-1)).toEqual(new Map());
+});
+
 it('a loop over a Map that would never end is rejected', () => {
   const rename = ({ numbers }) => numbers.forEach((value, key) => void numbers.set(key + 1, value).delete(key));
   expectRejected(rename, /state.numbers has a loop.*\[\.\.\.map\]/);
@@ -172,6 +183,24 @@ describe('a result', () => {
     (state) => Object.assign(state, { balance: 5 }),
   ])('may have the fields of the state: %s', (handler) => {
     expect(machineOf({ balance: 0 }).apply(handler)).toEqual(handler({ balance: 0 }));
+  });
+
+  it.each([
+    (state) => Object.assign(state, { balance: 0 }) && { ...state, isBooked: true },
+    (state) => !state.users.delete('ann') && { ...state, users: [...state.users] },
+    (state) => ({ ...state, taken: state.log.splice(0) }),
+  ])('is not taken for a new state after a write that has changed nothing: %s', (handler) => {
+    expect(machineOf(account()).apply(handler)).toEqual(handler(account()));
+  });
+
+  it('that is a new state is also rejected after a timer was set', () => {
+    const commands = {
+      note(state, _payload, _entry, tx) {
+        tx.after(1, 'note');
+        return { ...state, log: [1] };
+      },
+    };
+    expect(() => machineOf(account(), { commands }).stateMachine.apply(entry('note'))).toThrow('returns a new state');
   });
 
   it.each([

@@ -52,6 +52,8 @@ export abstract class Draft<T extends object = object> {
   readonly access: Access;
   /** Whether the handler has listed the keys of this object, as a spread does. */
   isListed = false;
+  /** Whether the handler has written to this container or to one in it, even if that has changed nothing. */
+  hasWrites = false;
   /**
    * The latest check that has met this draft, and where the latest plan has. Tables of these would cost more than the
    * handler's search through a large collection.
@@ -87,6 +89,12 @@ export abstract class Draft<T extends object = object> {
 
   get addedHoles(): number {
     return 0;
+  }
+
+  protected noteWrite(): void {
+    if (this.hasWrites) return;
+    this.hasWrites = true;
+    this.#parent?.noteWrite();
   }
 
   abstract has(key: unknown): boolean;

@@ -45,6 +45,7 @@ export class KeyedDraft extends Draft {
   }
 
   set(given: unknown, value: unknown): void {
+    this.noteWrite();
     this.isAssigned = true;
     const key = this.#storedKey(given);
     if (this.added?.has(given) === true || !this.#isStored(key)) {
@@ -59,6 +60,7 @@ export class KeyedDraft extends Draft {
   }
 
   delete(given: unknown): boolean {
+    this.noteWrite();
     if (this.added?.delete(given) === true) return true;
     const key = this.#storedKey(given);
     if (!this.#isStored(key)) return false;

@@ -55,18 +55,21 @@ export class ListDraft extends Draft<unknown[]> implements ArrayDraft {
   }
 
   set(index: number, value: unknown): void {
+    this.noteWrite();
     if (index < this.front.length) this.front[index] = value;
     else if (index >= this.#backAt) this.back[index - this.#backAt] = value;
     else this.#assign(index - this.offset, value);
   }
 
   deleteItem(index: number): void {
+    this.noteWrite();
     if (index < this.front.length) delete this.front[index];
     else if (index >= this.#backAt) delete this.back[index - this.#backAt];
     else this.#assign(index - this.offset, hole);
   }
 
   resize(length: number): void {
+    this.noteWrite();
     this.back.length = Math.max(0, length - this.#backAt);
     this.to = Math.max(this.from, Math.min(this.to, length - this.offset));
     this.front.length = Math.min(this.front.length, length);
@@ -74,6 +77,7 @@ export class ListDraft extends Draft<unknown[]> implements ArrayDraft {
 
   /** Like the method of an array, for a `start` and a `count` within the length. It moves the shorter side. */
   splice(start: number, count: number, items: readonly unknown[]): unknown[] {
+    this.noteWrite();
     const end = start + count;
     if (start >= this.front.length && this.#backAt - start < end - this.front.length + 1) {
       this.#extendBack(start);

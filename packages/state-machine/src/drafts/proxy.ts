@@ -39,13 +39,20 @@ export function proxyOf(draft: KeyedDraft): object {
 
 /**
  * Node's deep comparisons do not take the proxy of a `Map` or `Set` for one, and so find any two equal. The properties
- * that they read first are also read by libraries whose comparisons work, so only the caller tells them apart.
+ * that they read first are also read by libraries whose comparisons work, so only the caller tells them apart. lodash asks
+ * Node too, and so leaves its clone empty; lodash-es does not.
  */
-function rejectComparisonOf(draft: Draft): void {
+function rejectMisreadingOf(draft: Draft): void {
   if (draft.scope.isLegacy) return;
-  if (!getCallSites(8).some(({ scriptName }) => scriptName === 'node:internal/util/comparisons')) return;
-  const problem = 'is a proxy, which node:util and node:assert cannot compare';
-  throw unsupported(draft.path, problem, 'compare copy(value), with copy of @raft/state-machine');
+  for (const { scriptName, functionName } of getCallSites(8)) {
+    if (scriptName === 'node:internal/util/comparisons') {
+      const problem = 'is a proxy, which node:util and node:assert cannot compare';
+      throw unsupported(draft.path, problem, 'compare copy(value), with copy of @raft/state-machine');
+    }
+    if (functionName === 'initCloneByTag' && !scriptName.includes('lodash-es')) {
+      throw unsupported(draft.path, 'is a proxy, which lodash cannot clone', 'call copy of @raft/state-machine');
+    }
+  }
 }
 
 /** What no draft allows, and how each answers for a property that it does not have. */
@@ -202,7 +209,7 @@ class CollectionTraps extends Traps<KeyedDraft> {
   protected read(name: Name): unknown {
     const { draft } = this;
     if (name === 'size') return draft.size;
-    if (name === 'constructor' || name === Symbol.toStringTag) rejectComparisonOf(draft);
+    if (name === 'constructor' || name === Symbol.toStringTag) rejectMisreadingOf(draft);
     const methods = draft.kind === 'map' ? mapMethods : setMethods;
     // Bound, because a handler may pass a method on, as in `ids.filter(state.known.has)`.
     if (Object.hasOwn(methods, name)) return (methods[name] as () => unknown).bind(draft.proxy);

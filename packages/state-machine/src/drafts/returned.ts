@@ -25,10 +25,13 @@ export function rejectWholeCollection(returned: unknown): void {
 }
 
 /** A reducer returns the next state. Its caller would be shown values that were never stored. */
-export function rejectNewState(returned: unknown, drafts: Drafts<object>, isChanged: boolean): void {
+export function rejectNewState(returned: unknown, drafts: Drafts<object>, hasChanges: boolean): void {
   if (typeOf(returned) !== 'object' || draftOf(returned) !== undefined) return;
   const root = draftOf(drafts.view);
-  if (root?.kind !== 'object' || (isChanged && !root.isListed)) return;
+  if (root?.kind !== 'object') return;
+  // A write that changes nothing counts too, or a sound handler would be rejected only when its command is repeated.
+  const isChanged = hasChanges || root.hasWrites;
+  if (isChanged && !root.isListed) return;
   const fields = Object.entries(returned as object);
   // Without a spread of the state, only a result with exactly the state's fields and types counts.
   if (!root.isListed && !fields.every(([name, value]) => root.has(name) && typeOf(value) === typeOf(root.get(name)))) {
