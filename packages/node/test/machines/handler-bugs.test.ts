@@ -18,11 +18,11 @@ const shop = defineStateMachine({
   queries: { price: centsOf },
 });
 
-async function started(form) {
+async function started(form, definition = shop) {
   const error = vi.fn();
   const logger = { trace() {}, debug() {}, info() {}, warn() {}, error, child: () => logger };
   const cluster = new DeployedCluster(1, form);
-  await cluster.join(0, shop, { logger });
+  await cluster.join(0, definition, { logger });
   return Object.assign(cluster, { logger, lines: error.mock.calls });
 }
 
@@ -39,6 +39,22 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       expect(JSON.stringify(cluster.lines)).not.toContain('secret');
     }),
   );
+
+  it('a handler that gets no tx before the end of an upgrade is not logged as a bug', () =>
+    inVirtualTime(async () => {
+      const timed = defineStateMachine({
+        initial: {},
+        commands: { repeat: (_state, _payload, _entry, tx) => tx.after(1_000, 'repeat') },
+      });
+      const inFirstEdition = () => {
+        const parts = timed.create();
+        delete parts.stateMachine.raftHooks.editions;
+        return parts;
+      };
+      await using cluster = await started(form, { ...timed, create: inFirstEdition });
+      await expect(cluster.at(0).apply('repeat')).rejects.toThrow('needs a newer release');
+      expect(cluster.lines).toEqual([]);
+    }));
 
   it('an intended rejection and a replay log nothing', () =>
     inVirtualTime(async () => {

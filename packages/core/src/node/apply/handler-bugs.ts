@@ -1,4 +1,5 @@
 import { CommandRejected } from '@raft/base';
+import { machineRejections } from '@raft/base/helpers';
 import type { NodeOptions } from '../context/context.js';
 import { describe, nameOf } from '../telemetry/machine-call.js';
 import { LineLimit } from './line-limit.js';
@@ -40,6 +41,9 @@ export class HandlerBugs {
 /** Leaves out the message, which can quote the payload, as that of `JSON.parse` or `BigInt` does. */
 function bugOf(thrown: unknown): Bug | undefined {
   try {
+    // Until every member is upgraded, a sound handler fails with a `TypeError`, because it gets no `tx`.
+    if (thrown instanceof CommandRejected && Object(thrown.reason).code === machineRejections.notDeployed)
+      return undefined;
     const { name, message, stack } = Object(thrown instanceof CommandRejected ? thrown.cause : thrown);
     if (!bugNames.has(name) || typeof stack !== 'string') return undefined;
     // A message of several lines can have some that look like frames.
