@@ -47,7 +47,9 @@ export class ConsistencyCheck {
       const ours = waits ? undefined : this.hashAt(theirs.index);
       if (ours === undefined) this.compareEarlier(from.id, theirs.index);
       else this.compare(from.id, ours, theirs);
-      return { isBehind: waits || (ours === undefined && theirs.index > parts.applied.current) };
+      // An idle follower asks again only if this node is behind, as it is while a snapshot reads its state.
+      const hashable = parts.idleAt() ?? parts.applied.current - 1;
+      return { isBehind: waits || (ours === undefined && theirs.index > hashable) };
     });
     peerRpc.on('checkpoint', (_, index: number) => this.hashAt(index));
     peerRpc.on('diverged', (from, finding: Finding) => {

@@ -8,7 +8,7 @@ const bytesPerMs = 100;
 const pausePerMs = 125;
 /** This much of the pauses may be owed, so that a few quick snapshots can follow each other. */
 const creditMs = 10_000;
-/** The pause after a snapshot that has failed, or has nearly cost an election. It is that of the periodic ones. */
+/** The least pause after a snapshot that has failed, or has nearly cost an election. */
 const longPauseMs = 30 * 60_000;
 
 export interface RestSnapshotParts extends ContextWith<'disk'> {
@@ -44,8 +44,11 @@ export class RestSnapshot {
     // The snapshotter reports a failure.
     const taken = await snapshots.snapshotter.take().catch(() => null);
     const stallMs = Math.max(this.stallMs, clock.now() - this.polledAt) - options.heartbeatIntervalMs;
-    const isHarmful = taken === null || stallMs > options.electionTimeoutMinMs / 2;
-    const pauseMs = Math.max(pausePerMs * (clock.now() - startedAt), isHarmful ? longPauseMs : 0);
+    let pauseMs = Math.max(pausePerMs * (clock.now() - startedAt), taken === null ? longPauseMs : 0);
+    if (stallMs > options.electionTimeoutMinMs / 2) {
+      // An operator may have made the periodic snapshots rare, or turned them off, to avoid such stalls.
+      pauseMs = Math.max(pauseMs, longPauseMs, options.snapshotIntervalMs || Number.POSITIVE_INFINITY);
+    }
     this.paidUntil = Math.max(this.paidUntil, startedAt) + pauseMs;
   }
 }

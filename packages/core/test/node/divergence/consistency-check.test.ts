@@ -144,6 +144,28 @@ it('a member whose command results already differ from those of the others stops
   expect(statesOf(cluster)).toEqual({ a: 'running', b: 'failed', c: 'running' });
 });
 
+it.each(three)(
+  '%s stops if its state differs, although the members take a snapshot as they become idle',
+  async (id) => {
+    const timing = { heartbeatIntervalMs: 150, electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000 };
+    await using cluster = new TestCluster(three, timing);
+    const machineOf = (member: string): Counter => {
+      const machine = member === id ? new Twice() : new Summed();
+      const capture = machine.snapshot.bind(machine);
+      async function* snapshot(): AsyncGenerator<Uint8Array> {
+        await after(cluster.node(member).isLeader ? 1_500 : 0);
+        yield* await capture();
+      }
+      return Object.assign(machine, { snapshot, concurrentSnapshot: false });
+    };
+    await Promise.all(three.map((member) => cluster.start(member, { stateMachine: machineOf(member) })));
+    const leader = await cluster.leader();
+    for (let i = 0; i < 20; i++) await leader.apply({ add: 1 });
+    await after(10_000);
+    expect(statesOf(cluster)).toEqual({ a: 'running', b: 'running', c: 'running', [id]: 'failed' });
+  },
+);
+
 describe('members whose digest takes 150 ms', () => {
   /** All members share the clock, so each waits for the digests of the others too. */
   const patient = { heartbeatIntervalMs: 100, electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 4_000 };

@@ -88,4 +88,13 @@ describe('the snapshots of resting commands', () => {
     await cluster.payFor(200_000);
     expect(attempts).toBe(1);
   });
+
+  it.each([0, 86_400_000])('that block the event loop are as rare as a snapshotIntervalMs of %i asks', async (ms) => {
+    await using cluster = await running(
+      taking(() => block(800)),
+      { snapshotIntervalMs: ms },
+    );
+    for (let i = 0; i < 3; i++) await cluster.pay().then(() => after(16 * 60_000));
+    expect(cluster.snapshots).toHaveLength(1);
+  });
 });
