@@ -446,10 +446,10 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    */
   snapshot(options?: CallOptions): Promise<SnapshotResult> {
     return new Promise((resolve, reject) => {
-      const { calls, snapshots } = this.lifecycle.running();
+      const { calls, snapshots, applied } = this.lifecycle.running();
       const call = new SnapshotCall(resolve, reject);
       if (!calls.open(call, timeoutOf(options, this.options.snapshotTimeoutMs), options?.signal)) return;
-      snapshots.snapshotter.take().then(
+      snapshots.takeThrough(applied.current).then(
         (result) => calls.resolve(call, plainCopy(result)),
         (error: unknown) => calls.reject(call, error),
       );

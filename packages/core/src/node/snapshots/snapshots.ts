@@ -1,4 +1,4 @@
-import type { SnapshotMetadata } from '@raft/base';
+import type { SnapshotMetadata, SnapshotResult } from '@raft/base';
 import { isMethod } from '@raft/base/helpers';
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
 import { isCheckpoint } from '../../disk/checkpoint.js';
@@ -151,6 +151,12 @@ export class Snapshots {
    */
   async replaceCheckpoint(): Promise<void> {
     if (!this.takesCheckpoints && this.snapshotter.hasWrongKind) await this.snapshotter.take().catch(() => {});
+  }
+
+  /** Takes a snapshot that covers `index`, which is applied. One that is already in progress may end before it. */
+  async takeThrough(index: number): Promise<SnapshotResult> {
+    const result = await this.snapshotter.take();
+    return result.index < index ? this.snapshotter.take() : result;
   }
 
   /** Takes a snapshot, and compacts the log up to it. The snapshotter reports a failure. */

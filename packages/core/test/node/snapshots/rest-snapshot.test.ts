@@ -37,6 +37,19 @@ it('changed code starts with the acknowledged state after a crash, once commands
   expect((await next.read('total')).value).toBe(2_700);
 });
 
+it('snapshot() covers the acknowledged commands, although an earlier snapshot is still being written', async () => {
+  async function* snapshot() {
+    yield Buffer.from(String(this.total));
+    await after(1_000);
+  }
+  await using cluster = await running({ snapshot, concurrentSnapshot: true });
+  await cluster.pay();
+  await after(1_500);
+  const { index } = await cluster.pay();
+  expect(cluster.snapshots).toEqual([]);
+  expect((await cluster.node('a').snapshot()).index).toBe(index);
+});
+
 describe('no snapshot is taken', () => {
   it('while commands arrive, or again while none does', async () => {
     await using cluster = await running();
