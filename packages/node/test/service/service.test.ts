@@ -17,7 +17,7 @@ const leftOut = {
   'only servers and libraries call it': `holdings applyFrame jobFigures access watchCertificate countFailedCalls
     maxCommandBytes defaultTimeoutsMs`,
   'not public': `constructor failStart interceptsApply readFrom compactStorage deadlineOf change callLeader
-    indexCall machineCode confirmState hurry checkHealthSoon changeOptions tellOfConfig
+    indexCall machineCode machineInsight confirmState hurry checkHealthSoon changeOptions tellOfConfig
     listen listenerCount stayMember`,
 };
 
