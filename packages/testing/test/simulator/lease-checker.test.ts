@@ -34,3 +34,23 @@ it('reports a lease that nobody has granted, also after a delayed heartbeat of a
   send('c', 1);
   expect(check()).toEqual(['lease']);
 });
+
+it.each([
+  ['accepts', 'after', 2, []],
+  ['reports', 'before', 1, ['read index']],
+])('%s a read index whose round has only an append, and began %s the request', (_, __, round, expected) => {
+  const violations = [];
+  const world = { now: 0, violate: (invariant) => violations.push(invariant) };
+  const checker = new ReadIndexChecker({ id: 'a', world });
+  const log = { configuration: { voters: ['a', 'b', 'c', 'd'], oldVoters: null } };
+  const run = {
+    node: { lifecycle: { runtime: { replica: { term: 3, commit: 1, leadership: { firstIndex: 1 }, log } } } },
+  };
+  checker.sending(run, 'c', { type: 'heartbeatRequest', term: 3, round: 1 });
+  world.now = 1;
+  checker.received('b', { type: 'readIndexRequest', term: 3, id: 7 });
+  checker.sending(run, 'c', { type: 'appendRequest', term: 3, round });
+  checker.received('c', { type: 'appendResponse', term: 3, round });
+  checker.sending(run, 'b', { type: 'readIndexResponse', term: 3, id: 7, index: 1 });
+  expect(violations).toEqual(expected);
+});

@@ -10,7 +10,7 @@ const maxClockDrift = 0.01;
 interface Rounds {
   readonly run: SimulatedProcess;
   readonly term: number;
-  /** When each heartbeat round began. */
+  /** When the first message of each round was sent. */
   readonly begun: Map<number, number>;
   /** The newest round that each follower has answered. */
   readonly answered: Map<string, number>;
@@ -61,7 +61,9 @@ export class ReadIndexChecker {
   }
 
   sending(run: SimulatedProcess, to: string, message: Message): void {
-    if (message.type === 'heartbeatRequest') this.begun(run, message.term, message.round);
+    // A round may have no heartbeat at all, because an append carries it too.
+    const carriesRound = message.type === 'heartbeatRequest' || message.type === 'appendRequest';
+    if (carriesRound) this.begun(run, message.term, message.round);
     if (message.type === 'timeoutNowRequest' && this.rounds?.term === message.term) this.rounds.handedOver = true;
     if (message.type === 'readIndexResponse' && message.index > 0) this.answering(run, to, message);
   }
