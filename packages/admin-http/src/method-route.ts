@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { type Route, route } from './route.js';
 
 const nodeId = z.string().min(1).describe('The id of the member.');
+export const expectedLeader = nodeId.optional().describe('Reject with 412 unless this member is the leader.');
 const index = z.number().int().min(0).optional();
 
 /** Every field that a body can have. A route takes those of its operation's arguments and options. */
@@ -11,6 +12,7 @@ const fields = {
   node_id: nodeId,
   target_node_id: nodeId.optional(),
   expected_index: index.describe('Reject with 412 unless this is the index of the configuration in effect.'),
+  expected_leader: expectedLeader,
   dry_run: z.boolean().optional().describe('Runs the checks on the leader, and changes nothing.'),
   address: z.string().min(1).describe('The advertised address of the member.'),
   port: z.number().int().min(1).max(65_535),
@@ -21,6 +23,7 @@ const fields = {
 /** The field that sets each option. HTTP has none for `metadata`. */
 const fieldOfOption: Readonly<Record<string, string>> = {
   expectedIndex: 'expected_index',
+  expectedLeader: 'expected_leader',
   dryRun: 'dry_run',
   learner: 'learner',
   reachTimeoutMs: 'wait',
@@ -41,7 +44,13 @@ export function methodRoute(name: MethodName, { respond = (result) => result, ..
     body: z.strictObject(Object.fromEntries(Object.entries(fields).filter(([field]) => taken.includes(field)))),
     handle({ node, body, limits }) {
       const { expected_index: expectedIndex, dry_run: dryRun, learner, wait } = body;
-      const given = { expectedIndex, dryRun, learner, reachTimeoutMs: wait ? Number.POSITIVE_INFINITY : 5_000 };
+      const given = {
+        expectedIndex,
+        expectedLeader: body.expected_leader,
+        dryRun,
+        learner,
+        reachTimeoutMs: wait ? Number.POSITIVE_INFINITY : 5_000,
+      };
       const values = args.map((field) => body[field]);
       return respond(callMethod(node, name, values, { ...limits, ...knownOptions(name, given) }));
     },

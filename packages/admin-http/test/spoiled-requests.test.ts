@@ -29,8 +29,8 @@ const requests = {
   'POST /nodes/replace': { body: { ...member, wait: false } },
   'POST /nodes/promote': { body: { node_id: 'b', ...guarded, wait: false } },
   'POST /nodes/demote': { body: { node_id: 'b', ...guarded } },
-  'POST /leadership/transfer': { body: { target_node_id: 'a' } },
-  'POST /leadership/stepdown': { body: {} },
+  'POST /leadership/transfer': { body: { target_node_id: 'a', expected_leader: 'a' } },
+  'POST /leadership/stepdown': { body: { expected_leader: 'a' } },
   'POST /apply': {
     body: { command: set, command_base64: undefined, type: undefined, payload: undefined, session: 's', sequence: 1 },
   },

@@ -1,6 +1,12 @@
 /** The contracts, errors and types that all `@raft` packages share. */
 
-export type { AddNodeOptions, MembershipOptions, ReachOptions, ReadLogOptions } from './api/admin-options.js';
+export type {
+  AddNodeOptions,
+  MembershipOptions,
+  ReachOptions,
+  ReadLogOptions,
+  TransferOptions,
+} from './api/admin-options.js';
 export type {
   AppendEntriesRequest,
   AppendEntriesResponse,

@@ -58,7 +58,7 @@ const operations = {
   updateNode: [['b', 'memory', 98], guarded],
   replaceNode: [['b', 'memory', 98], reaching],
   replaceNodes: [[{ add: [{ id: 'x', address: 'memory', port: 1 }], remove: ['y'] }], reaching],
-  transferLeadership: [['a']],
+  transferLeadership: [['a'], { expectedLeader: 'a' }],
   stepDown: [],
   snapshot: [],
   updateConfig: [[{ applyTimeoutMs: 5_000 }]],

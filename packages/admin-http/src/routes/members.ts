@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { methodRoute } from '../method-route.js';
+import { expectedLeader, methodRoute } from '../method-route.js';
 import { operationRoute, type Route } from '../route.js';
 
 export const memberRoutes: readonly Route[] = [
@@ -26,7 +26,8 @@ export const memberRoutes: readonly Route[] = [
   // Any member accepts any route, and `node.stepDown()` would fail on a follower.
   operationRoute('POST /leadership/stepdown', {
     summary: 'Transfers leadership to the most up-to-date member.',
-    body: z.strictObject({}),
-    handle: ({ node, limits }) => node.transferLeadership(undefined, limits),
+    body: z.strictObject({ expected_leader: expectedLeader }),
+    handle: ({ node, body: { expected_leader: leader }, limits }) =>
+      node.transferLeadership(undefined, { ...limits, ...(leader !== undefined && { expectedLeader: leader }) }),
   }),
 ];

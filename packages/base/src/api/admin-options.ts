@@ -19,6 +19,12 @@ export interface ReachOptions extends MembershipOptions {
 /** The options of `addNode`. */
 export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
 
+/** The options of `transferLeadership`. */
+export interface TransferOptions extends CallOptions {
+  /** Compare-and-set: reject with `RAFT_CONFIG_MISMATCH` unless this member is the leader. */
+  readonly expectedLeader?: string;
+}
+
 export interface ReadLogOptions {
   /** The first index. Default: the start of the last `limit` entries. */
   readonly from?: number;

@@ -8,7 +8,7 @@ import type { StateAccess } from '../contracts/state-access.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { TlsListener } from '../contracts/tls.js';
 import type { EventListener } from '../lifecycle/emitter.js';
-import type { ReadLogOptions } from './admin-options.js';
+import type { ReadLogOptions, TransferOptions } from './admin-options.js';
 import type { RaftEvent, RaftEventType } from './events.js';
 import type { HealthStatus } from './health.js';
 import type { MachineCaller } from './machine-caller.js';
@@ -80,7 +80,7 @@ export interface ServedNode extends MachineCaller<never, unknown, never, unknown
   catchUp(options?: ReadOptions): Promise<number>;
   readIndex(options?: CallOptions): Promise<number>;
   waitFor(index: number, options?: CallOptions): Promise<number>;
-  transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult>;
+  transferLeadership(target?: string, options?: TransferOptions): Promise<TransferResult>;
   stepDown(options?: CallOptions): Promise<TransferResult>;
   backup(options?: BackupOptions): AsyncGenerator<Uint8Array>;
 }

@@ -46,7 +46,12 @@ const operations = {
   updateNode: { route: 'POST /nodes/update', role: 'admin', args: member, options: guarded },
   replaceNode: { ...replace, args: member, options: reaching },
   replaceNodes: { ...replace, args: ['changes'], options: reaching },
-  transferLeadership: { route: 'POST /leadership/transfer', role: 'admin', args: ['target_node_id'] },
+  transferLeadership: {
+    route: 'POST /leadership/transfer',
+    role: 'admin',
+    args: ['target_node_id'],
+    options: { expectedLeader: 'string' },
+  },
   /** The message works only on the leader. The route works on any member, as `transferLeadership` does. */
   stepDown: { route: 'POST /leadership/stepdown', role: 'admin' },
   snapshot: { route: 'POST /snapshot', role: 'admin' },

@@ -5,10 +5,12 @@ import type {
   MembershipResult,
   NewMember,
   ReachOptions,
+  TransferOptions,
   TransferResult,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
 import { checkSignal, invalidArgument, plainCopy, shownNumber } from '@raft/base/helpers';
+import type { Routing } from './leadership/leader-rpc.js';
 import { deposes } from './leadership/rpc-methods.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult, MembershipMethod } from './loop/peer-methods.js';
 import { timeoutOf } from './loop/pending-calls.js';
@@ -96,8 +98,13 @@ export abstract class ManagingNode extends ReportingNode {
   }
 
   /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */
-  async transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult> {
-    return await this.callLeader('transferLeadership', { target: target ?? null }, { repeatable: false }, options);
+  async transferLeadership(target?: string, options?: TransferOptions): Promise<TransferResult> {
+    const expectedLeader = options?.expectedLeader;
+    if (expectedLeader !== undefined && typeof expectedLeader !== 'string') {
+      throw invalidArgument('the expected leader must be the id of a member');
+    }
+    const routing = { repeatable: false, expectedLeader };
+    return await this.callLeader('transferLeadership', { target: target ?? null }, routing, options);
   }
 
   /** Like `transferLeadership()` without a target, but only on the leader itself. */
@@ -132,12 +139,12 @@ export abstract class ManagingNode extends ReportingNode {
   protected async callLeader<M extends LeaderMethod>(
     method: M,
     args: LeaderArguments<M>,
-    { repeatable }: { readonly repeatable: boolean },
+    routing: Routing,
     options: CallOptions | undefined,
   ): Promise<LeaderResult<M>> {
     const timeoutMs = timeoutOf(options, this.parts.options.membershipTimeoutMs);
     const { calls, tasks } = this.parts.lifecycle.running().leaderService;
-    const call = (): Promise<LeaderResult<M>> => calls.call(method, args, { timeoutMs, repeatable }, options);
+    const call = (): Promise<LeaderResult<M>> => calls.call(method, args, { timeoutMs, ...routing }, options);
     return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
   }
 }

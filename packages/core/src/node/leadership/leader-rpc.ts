@@ -1,5 +1,6 @@
 import type { CallOptions, CallRequest, CallResponse, Sender } from '@raft/base';
 import { LeadershipLostError, RaftError, type RaftErrorJson, StaleTermError, TimeoutError } from '@raft/base';
+import { shown } from '@raft/base/helpers';
 import { notLeader } from '../loop/error-factories.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import { requestBody } from '../loop/peer-rpc.js';
@@ -61,6 +62,17 @@ class LeaderCall extends Call<unknown> {
   }
 }
 
+/** Which leaders a call may be sent to. */
+export interface Routing {
+  /** The method is idempotent, so it is retried even if a lost leader may have run it already. */
+  readonly repeatable: boolean;
+  /**
+   * The call is sent to no other member. That one runs it only while it is the leader, so the check is atomic, and
+   * needs no support from the leader's release.
+   */
+  readonly expectedLeader?: string | undefined;
+}
+
 /** The state of one call across its attempts. */
 interface Attempts {
   readonly method: string;
@@ -84,14 +96,11 @@ export class LeaderRpc {
 
   constructor(private readonly parts: LeaderRpcParts) {}
 
-  /**
-   * Runs `method` on the current leader, and resolves with its result. Pass `repeatable` for an idempotent method,
-   * which is then retried even if a lost leader may have run it already.
-   */
+  /** Runs `method` on the current leader, and resolves with its result. */
   async call<M extends LeaderMethod>(
     method: M,
     args: LeaderArguments<M>,
-    { timeoutMs, repeatable }: { readonly timeoutMs: number; readonly repeatable: boolean },
+    { timeoutMs, repeatable, expectedLeader }: Routing & { readonly timeoutMs: number },
     options?: CallOptions,
   ): Promise<LeaderResult<M>> {
     const { replica, clock } = this.parts;
@@ -99,6 +108,8 @@ export class LeaderRpc {
     for (;;) {
       const remaining = Math.max(1, attempts.deadline - clock.now());
       const leader = await this.leader(remaining, options).catch((error: unknown) => giveUp(attempts, error));
+      if (expectedLeader !== undefined && leader !== expectedLeader)
+        giveUp(attempts, otherLeader(expectedLeader, leader));
       const { term } = replica;
       try {
         return (await this.ask(attempts, leader, args, remaining)) as LeaderResult<M>;
@@ -293,6 +304,11 @@ const ofTheLastAttempt: ReadonlySet<string> = new Set(['RAFT_TIMEOUT', 'RAFT_ELE
 /** Whether the error describes only the last attempt, and says nothing about earlier ones. */
 function saysNothing(error: unknown): boolean {
   return error instanceof RaftError && ofTheLastAttempt.has(error.code);
+}
+
+function otherLeader(expected: string, actual: string): RaftError {
+  const message = `the leader is ${actual}, not ${shown(expected)}, so nothing was changed: check whether the change is still needed`;
+  return new RaftError('RAFT_CONFIG_MISMATCH', message, { details: { expectedLeader: expected, leader: actual } });
 }
 
 function uncertain(method: string, cause: unknown): RaftError {

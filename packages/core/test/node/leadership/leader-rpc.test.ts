@@ -14,11 +14,16 @@ function follower() {
   const conditions = new Conditions(calls);
   const replica: { id: string; leader: string | null; term: number } = { id: 'b', leader: 'a', term: 1 };
   const asked: string[] = [];
+  const ids: number[] = [];
+  const send = (peer: string, { id }: { id: number }) => {
+    asked.push(peer);
+    ids.push(id);
+  };
   const leaderRpc = new LeaderRpc(
     contextWith({
       capabilities,
       replica,
-      transport: { send: (peer: string) => asked.push(peer) },
+      transport: { send },
       calls,
       conditions,
       methods: {},
@@ -26,8 +31,26 @@ function follower() {
       options: { electionTimeoutMinMs: 100, heartbeatIntervalMs: 10 },
     }),
   );
-  return { replica, asked, leaderRpc, conditions };
+  return { replica, asked, leaderRpc, conditions, ids };
 }
+
+it('a request for an expected leader is sent to no other, also after that one has said that it is not the leader', async () => {
+  const { replica, asked, leaderRpc, conditions, ids } = follower();
+  const call = () =>
+    leaderRpc
+      .call('transferLeadership', {}, { timeoutMs: 1_000, repeatable: false, expectedLeader: 'a' })
+      .catch((error: unknown) => error);
+  const first = call();
+  await after(10);
+  const error = JSON.stringify(new RaftError('RAFT_NOT_LEADER', 'not the leader'));
+  leaderRpc.answered({ id: 'a' }, { id: ids[0], body: '', error });
+  Object.assign(replica, { leader: 'c', term: 2 });
+  await after(10);
+  conditions.poll();
+  const refusal = { code: 'RAFT_CONFIG_MISMATCH', indeterminate: false, details: { expectedLeader: 'a', leader: 'c' } };
+  expect([await first, await call()]).toMatchObject([refusal, refusal]);
+  expect(asked).toEqual(['a']);
+});
 
 it.each(['leaderChanged', 'unreachable'] as const)(
   'a request that is not idempotent is sent once, also after %s',
