@@ -5,6 +5,8 @@ import { expressionProblem, isAmbiguousZone } from './misleading.js';
 import { Zone } from './zone.js';
 
 const help = "give five fields from minute to weekday, such as '30 3 * * *', or six with the second first";
+const valuesHelp =
+  'use a minute of 0-59, an hour of 0-23, a day that the month has, a month of 1-12 and a weekday of 0-7';
 
 /** A cron expression in a time zone. Its ticks are milliseconds since 1970. */
 export class Schedule {
@@ -36,7 +38,9 @@ export class Schedule {
       this.#ticks = new CronTicks(this.#fields, this.#zone);
       if (this.after(now) === Infinity) throw new Error('no date matches it');
     } catch (cause) {
-      throw invalidArgument(`'${expression}' is not a cron expression (${(cause as Error).message}): ${help}`, {
+      // Only a name such as `@daily` gets here without the right number of fields.
+      const next = expression.includes('@') ? help : valuesHelp;
+      throw invalidArgument(`'${expression}' is not a cron expression (${(cause as Error).message}): ${next}`, {
         cause,
       });
     }

@@ -99,6 +99,7 @@ describe('cron', () => {
     [['* * *', {}], 'is not a cron expression'],
     [['61 * * * *', {}], 'is not a cron expression'],
     [['0 0 30 2 *', {}], 'is not a cron expression'],
+    [['0 0 31 4,6 *', {}], 'a day that the month has'],
     [['0 0 * * MON-SUX', {}], 'is not a cron expression'],
     [['1,,1 * * * *', {}], 'is not a cron expression'],
     [['* * * * *', { timeoutMs: 0 }], 'timeoutMs must be'],
