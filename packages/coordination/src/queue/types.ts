@@ -191,6 +191,8 @@ export interface QueueStatus extends QueueCounts {
    * `ackWithinMs`.
    */
   readonly idleWorkers: number;
+  /** The workers of `work` that are paused. Absent if there are none, and from a member of 0.14.0. */
+  readonly pausedWorkers?: number;
   /** The deliveries that have failed or stalled so far, of all jobs. */
   readonly failures: number;
   /** For how long the oldest waiting job has been due; 0 if none waits. */

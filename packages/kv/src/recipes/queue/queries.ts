@@ -136,6 +136,7 @@ export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number)
     paused,
     limits: { concurrency, rate: rate && { ...rate } },
     idleWorkers: queue.idleWorkers,
+    ...(queue.pausedWorkers > 0 && { pausedWorkers: queue.pausedWorkers }),
     failures: queue.failures,
     oldestAgeMs: Math.max(0, Math.round(now - (since ?? now))),
   };

@@ -244,6 +244,7 @@ export interface KvQueueStatus extends Readonly<Record<KvJobState, number>> {
   readonly retention: KvRetention;
   readonly evicted?: KvEvictions;
   readonly idleWorkers: number;
+  readonly pausedWorkers?: number;
   readonly failures: number;
   readonly oldestAgeMs: number;
 }
