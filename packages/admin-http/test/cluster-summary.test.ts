@@ -39,10 +39,18 @@ describe('the headline', () => {
     ['abcde', '', 'cd', 'if one more voter fails, nothing can be written'],
     ['abc', 'd', 'c', 'if one more voter fails, nothing can be written'],
     ['abc', 'd', 'd', 'needs a look'],
+    ['ab', 'c', 'c', 'if one more voter fails, nothing can be written'],
   ])('for the voters %s and the learners "%s" without %s says: %s', (voters, learners, dead, tolerance) => {
     const cluster = reportsOf(voters, learners);
     cluster.kill(dead);
     expect(cluster.view()).toMatchObject({ level: 'degraded', headline: `Works, but ${tolerance}` });
+  });
+
+  it('counts a missing learner that is to vote, as after a replacement', () => {
+    const cluster = reportsOf('abcd', 'e');
+    cluster.info('a', 'e').promote = true;
+    cluster.kill('e');
+    expect(cluster.view().headline).toBe('Works, but only 1 more may fail');
   });
 
   it('of a node outside any cluster comes with its own explanation', () => {

@@ -39,6 +39,11 @@ it.each([
   ['leader.lost', {}],
 ])('%s with %j alone is not told', (type, data) => expect(timeline({ a: [[5, type, data]] })).toEqual([]));
 
+it('several members have a verb in the plural', () => {
+  const failed = ['b', 'c'].map((nodeId) => [5, 'node.failed', { nodeId }]);
+  expect(textsOf({ a: failed })).toEqual(['b and c were marked as failed by the leader']);
+});
+
 it('a quorum is regained only if it was lost since the start', () => {
   const lost = [1, 'cluster.quorum.lost'];
   const achieved = [3, 'cluster.quorum.achieved'];

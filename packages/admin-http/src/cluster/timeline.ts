@@ -32,7 +32,12 @@ export function timelineOf(recordings: readonly Pick<Recording, 'events'>[]): re
   return merged
     .slice(-maxEntries)
     .reverse()
-    .map(({ at, kind, subjects, predicate }) => ({ at, kind, text: `${listed(subjects.sort())} ${predicate}` }));
+    .map(({ at, kind, subjects, predicate }) => ({ at, kind, text: sentenceOf(subjects, predicate) }));
+}
+
+/** Every predicate is in the past tense, where only "was" has a plural. */
+function sentenceOf(subjects: readonly string[], predicate: string): string {
+  return `${listed(subjects.toSorted())} ${subjects.length > 1 ? predicate.replace(/^was /, 'were ') : predicate}`;
 }
 
 /** `before`: the earlier events of the same member. */
