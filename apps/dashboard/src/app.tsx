@@ -1,7 +1,7 @@
 import type { ClusterView, NodeStatus } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { type Access, get, hasToken, messageOf, Rejection, setToken } from './api.js';
+import { type Access, get, messageOf, Rejection } from './api.js';
 import { ConsoleContext, type Session } from './context.js';
 import { Locks } from './data/coordination.js';
 import { DataPage, MapPage } from './data/page.js';
@@ -17,6 +17,7 @@ import { Failure } from './parts.js';
 import { Runbook } from './runbook.js';
 import { SignIn } from './sign-in.js';
 import { ThemeButton } from './theme.js';
+import { hasToken, setToken, tokenValidity } from './token.js';
 import { usePoll } from './use-poll.js';
 
 /** The parts of the address after `#/`. */
@@ -41,15 +42,28 @@ function useRoute(): readonly string[] {
   }
 }
 
+const withdrawn = 'Your token is no longer valid. Sign in with a current one.';
+
 export function App(): VNode {
   const [access, setAccess] = useState<Access>();
   const [failure, setFailure] = useState('');
+  const turnAway = (reason: string): void => setAccess({ name: null, role: null, reason });
   const identify = (): void => {
-    get<Access>('access').then(setAccess, (error: unknown) => {
-      if (error instanceof Rejection) return setAccess({ name: null, role: null, reason: error.message });
-      setFailure('The node does not answer. Trying again.');
-      setTimeout(identify, 2_000);
-    });
+    const validity = tokenValidity();
+    validity.onabort = () => {
+      const { status, message } = validity.reason as Rejection;
+      // Once an address is blocked, the node no longer says whether a token is wrong.
+      turnAway(status === 401 ? withdrawn : `Your token is no longer valid, or is blocked for now: ${message}.`);
+    };
+    get<Access>('access').then(
+      (found) => validity.aborted || setAccess({ ...found, ...(!hasToken() && { reason: null }) }),
+      (error: unknown) => {
+        if (validity.aborted) return;
+        if (error instanceof Rejection) return turnAway(error.message);
+        setFailure('The node does not answer. Trying again.');
+        setTimeout(identify, 2_000);
+      },
+    );
   };
   const use = (token: string | null): void => {
     setToken(token);
@@ -60,7 +74,7 @@ export function App(): VNode {
   useEffect(identify, []);
   if (access === undefined) return <Waiting failure={failure} />;
   if (access.role === null && !access.isUser) {
-    return <SignIn problem={hasToken() ? access.reason : null} onToken={use} />;
+    return <SignIn access={access} onToken={use} />;
   }
   return <Console access={access} onRejected={identify} onSignOut={() => use(null)} />;
 }
@@ -103,7 +117,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
   // A member that starts cannot tell yet, and may come back with another state machine.
   const hasMap = usePoll(() => get<{ available: boolean }>('map'), 2_000, '', isStale).value?.available;
   useEffect(() => {
-    if (error instanceof Rejection && [401, 429].includes(error.status)) onRejected();
+    if (error instanceof Rejection && [401, 403].includes(error.status)) onRejected();
   }, [error]);
   if (view === undefined) return <Waiting failure={isStale ? `Cannot show the cluster: ${messageOf(error)}.` : ''} />;
   const link = (to: string, label: string): VNode => (

@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useSession, whyNot, whyNotWrite } from './context.js';
 import type { Keys } from './data/permissions.js';
-import { Failure } from './parts.js';
 import { ActionButton, type Run, RunDialog, useRunning } from './running.js';
 
 export interface Change {
@@ -20,7 +19,7 @@ export interface Change {
 
 export interface Changes {
   button(change: Change, onClick?: () => void): VNode;
-  /** Why the buttons are disabled, the last failure, and the open confirmation. */
+  /** Why the buttons are disabled, and the open confirmation. */
   readonly notes: VNode;
 }
 
@@ -30,7 +29,7 @@ const titleOf = ({ label, subject }: Change): string => `${label} ${subject}`;
 export function useChanges(): Changes {
   const session = useSession();
   const { hasJustBegun, isReloading } = session.actions;
-  const running = useRunning();
+  const running = useRunning('notice');
   const [asked, setAsked] = useState<Change | null>(null);
   const button: Changes['button'] = (change, onClick) => (
     <ActionButton
@@ -51,7 +50,6 @@ export function useChanges(): Changes {
   const notes = (
     <>
       {blocked && <small>Changes: {blocked}.</small>}
-      <Failure>{running.failure}</Failure>
       {asked && (
         <RunDialog
           title={titleOf(asked)}

@@ -5,6 +5,8 @@ export interface Notice {
   readonly text: string;
   /** A failure stays until it is dismissed. */
   readonly isFailure?: boolean;
+  /** The action that has failed. Its next attempt replaces the failure. */
+  readonly title?: string;
 }
 
 /** What the actions of all pages share. */
@@ -15,10 +17,12 @@ export interface Actions {
   readonly hasJustBegun: boolean;
   /** The page still shows the map as it was before the last action, with buttons that may be outdated. */
   readonly isReloading: boolean;
-  began(): void;
+  began(title: string): void;
   ended(notice: Notice | null): void;
   /** Call it with the first read of each part of a page after an action. */
   reloading(read: Promise<unknown>): void;
+  /** Warns that a part of the page could not be read again, until the returned function is called. */
+  outdated(cause: string): () => void;
 }
 
 /** Longer than the double click of every common desktop. */
@@ -31,6 +35,7 @@ export function useActions(): Actions & { readonly notices: VNode } {
   const [beginning, setBeginning] = useState<object | null>(null);
   const [result, setResult] = useState<Notice | null>(null);
   const [failures, setFailures] = useState<readonly Notice[]>([]);
+  const [unread, setUnread] = useState<readonly { readonly cause: string }[]>([]);
   useEffect(() => {
     const timer = setTimeout(() => setBeginning(null), doubleClickMs);
     return () => clearTimeout(timer);
@@ -47,7 +52,15 @@ export function useActions(): Actions & { readonly notices: VNode } {
       setReloads((last) => last + 1);
       void Promise.allSettled([read]).then(() => setReloads((last) => last - 1));
     },
-    began: () => setBeginning({}),
+    outdated(cause) {
+      const part = { cause };
+      setUnread((last) => [...last, part]);
+      return () => setUnread((last) => last.filter((one) => one !== part));
+    },
+    began(title) {
+      setBeginning({});
+      setFailures((last) => last.filter((one) => one.title !== title));
+    },
     ended(notice) {
       setRevision((last) => last + 1);
       if (notice?.isFailure) setFailures((last) => [...last, notice]);
@@ -55,6 +68,7 @@ export function useActions(): Actions & { readonly notices: VNode } {
     },
     notices: (
       <div class="notices" role="status">
+        {unread[0] && <p class="outdated">Parts of this page may be outdated: {unread[0].cause}. It keeps trying.</p>}
         {failures.map((failure, i) => (
           <p key={i} class="notice failed">
             {failure.text}{' '}

@@ -73,10 +73,15 @@ interface PagerProps {
   /** Where each page before this one ended. */
   readonly afters: readonly string[];
   readonly next: string | null | undefined;
+  /** How many rows this page has; undefined until that is known. */
+  readonly rows: number | undefined;
   onChange(afters: readonly string[]): void;
 }
 
-export function Pager({ afters, next, onChange }: PagerProps): VNode | null {
+export function Pager({ afters, next, rows, onChange }: PagerProps): VNode | null {
+  // The last page has lost its rows, and would claim that there are none at all.
+  const isPastEnd = rows === 0 && !next && afters.length > 0;
+  useLayoutEffect(() => void (isPastEnd && onChange(afters.slice(0, -1))), [isPastEnd, afters.length]);
   if (afters.length === 0 && !next) return null;
   return (
     <div class="buttons grow end">
@@ -106,6 +111,7 @@ export function Figures({ values }: { readonly values: Readonly<Record<string, C
 interface DialogProps extends Parent {
   readonly title: string;
   onSubmit(): Promise<void>;
+  onInput?(): void;
   onClose(): void;
 }
 
@@ -113,7 +119,7 @@ interface DialogProps extends Parent {
  * A modal form. The browser keeps the focus in it, and closes it on Escape. The Enter that has opened it may be held down
  * or pressed twice, which must not submit a form that the user has not seen.
  */
-export function Dialog({ title, onSubmit, onClose, children }: DialogProps): VNode {
+export function Dialog({ title, onSubmit, onInput, onClose, children }: DialogProps): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   const enter = useRef({ countsFrom: performance.now() + doubleClickMs }).current;
   const onUse = (): void => void Object.assign(enter, { countsFrom: 0 });
@@ -126,13 +132,17 @@ export function Dialog({ title, onSubmit, onClose, children }: DialogProps): VNo
     dialog.current?.showModal();
     return () => void setTimeout(() => opener?.focus());
   }, []);
+  const edit = (): void => {
+    onUse();
+    onInput?.();
+  };
   const submit = (event: Event): void => {
     event.preventDefault();
     void onSubmit();
   };
   return (
     <dialog ref={dialog} aria-labelledby="dialog-title" onClose={onClose}>
-      <form onSubmit={submit} onKeyDown={onKeyDown} onInput={onUse}>
+      <form onSubmit={submit} onKeyDown={onKeyDown} onInput={edit}>
         <h2 id="dialog-title">{title}</h2>
         {children}
       </form>

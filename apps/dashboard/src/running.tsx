@@ -3,13 +3,12 @@ import type { ButtonHTMLAttributes, ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf, Rejection } from './api.js';
 import { useSession } from './context.js';
+import { Once } from './data/once.js';
 import { Dialog, Failure } from './parts.js';
+import { Refusal } from './refusal.js';
 
 /** Returns the result in a sentence; null for a step that leaves its dialog open, such as a dry run. */
-export type Run = () => Promise<string | null>;
-
-/** An action has changed nothing, and its message says why. */
-export class Refusal extends Error {}
+export type Run = (once: Once) => Promise<string | null>;
 
 function failureOf(error: unknown): string {
   if (error instanceof Refusal) return error.message;
@@ -22,33 +21,40 @@ export interface Running {
   readonly hasRun: boolean;
   readonly failure: string;
   perform(title: string, run: Run, onDone?: () => void): Promise<void>;
+  clearFailure(): void;
 }
 
-/** The one action of a component. Once the component is gone, a failure becomes a notice, and `onDone` is not called. */
-export function useRunning(): Running {
+/**
+ * The one action of a component. Only a dialog shows a failure itself, because any other place may be outside the
+ * window. Once the component is gone, a failure becomes a notice too, and `onDone` is not called.
+ */
+export function useRunning(failsIn: 'dialog' | 'notice'): Running {
   const { actions } = useSession();
   const [shown, setShown] = useState({ title: null as string | null, hasRun: false, failure: '' });
   // A second event may come before the next render.
-  const now = useRef({ isBusy: false, isGone: false }).current;
+  const now = useRef({ isBusy: false, isGone: false, attempts: new Map<string, Once>() }).current;
   useLayoutEffect(() => () => void Object.assign(now, { isGone: true }), []);
   const perform: Running['perform'] = async (title, run, onDone) => {
     if (now.isBusy) return;
     now.isBusy = true;
-    actions.began();
+    actions.began(title);
+    const once = now.attempts.get(title) ?? new Once();
+    now.attempts.set(title, once);
     setShown({ title, hasRun: true, failure: '' });
     let failure = '';
     try {
-      const text = await run();
+      const text = await run(once);
       actions.ended(text === null ? null : { text });
       if (text !== null && !now.isGone) onDone?.();
     } catch (error) {
       failure = failureOf(error);
-      actions.ended(now.isGone ? { text: `${title}. ${failure}`, isFailure: true } : null);
+      const isShown = failsIn === 'dialog' && !now.isGone;
+      actions.ended(isShown ? null : { text: `${title}. ${failure}`, isFailure: true, title });
     }
     now.isBusy = false;
     setShown({ title: null, hasRun: true, failure });
   };
-  return { ...shown, perform };
+  return { ...shown, perform, clearFailure: () => setShown((last) => ({ ...last, failure: '' })) };
 }
 
 export interface ActionButtonProps
@@ -89,6 +95,7 @@ interface RunDialogProps {
   readonly blocked: string | null;
   /** Whether the user has yet to confirm by typing. */
   readonly isUnconfirmed?: boolean;
+  /** While this is true, it runs without a click. So `run` has to end that. */
   readonly runsAtOnce?: boolean;
   readonly children?: ComponentChildren;
   readonly run: Run;
@@ -98,29 +105,31 @@ interface RunDialogProps {
 /** A dialog whose form runs an action, and that closes when the action has its result. */
 export function RunDialog(props: RunDialogProps): VNode {
   const { title, verb, decline = 'Cancel', blocked, isUnconfirmed, runsAtOnce, children, run, onClose } = props;
-  const { title: running, hasRun, failure, perform } = useRunning();
+  const { title: running, hasRun, failure, perform, clearFailure } = useRunning('dialog');
   const { hasJustBegun } = useSession().actions;
   const isBusy = running !== null;
   const submit = (): Promise<void> => perform(title, run, onClose);
-  useLayoutEffect(() => void (runsAtOnce && submit()), []);
+  useLayoutEffect(() => void (runsAtOnce && !isBusy && submit()), [runsAtOnce, isBusy]);
   return (
-    <Dialog title={title} onSubmit={submit} onClose={onClose}>
+    <Dialog title={title} onSubmit={submit} onInput={clearFailure} onClose={onClose}>
       {children}
-      <Failure>{failure || (blocked !== null && !isBusy && `Not possible: ${blocked}.`)}</Failure>
-      <div class="buttons end">
-        <button type="button" onClick={onClose}>
-          {/* What was sent cannot be cancelled. */}
-          {isBusy ? 'Close' : decline}
-        </button>
-        <ActionButton
-          type="submit"
-          class="primary"
-          waits={isBusy || (hasRun && hasJustBegun)}
-          blocked={blocked ?? (isUnconfirmed ? 'type the word first' : null)}
-        >
-          {isBusy ? 'Working…' : verb}
-        </ActionButton>
-      </div>
+      <footer>
+        <Failure>{failure || (blocked !== null && !isBusy && `Not possible: ${blocked}.`)}</Failure>
+        <div class="buttons end">
+          <button type="button" onClick={onClose}>
+            {/* What was sent cannot be cancelled. */}
+            {isBusy ? 'Close' : decline}
+          </button>
+          <ActionButton
+            type="submit"
+            class="primary"
+            waits={isBusy || (hasRun && hasJustBegun)}
+            blocked={blocked ?? (isUnconfirmed ? 'type the word first' : null)}
+          >
+            {isBusy ? 'Working…' : verb}
+          </ActionButton>
+        </div>
+      </footer>
     </Dialog>
   );
 }

@@ -1,21 +1,24 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Access } from './api.js';
 import { Failure } from './parts.js';
 
 interface SignInProps {
-  readonly problem: string | null;
+  /** The outcome of the last attempt. */
+  readonly access: Access;
   onToken(token: string): void;
 }
 
-export function SignIn({ problem, onToken }: SignInProps): VNode {
+export function SignIn({ access, onToken }: SignInProps): VNode {
   const [token, setToken] = useState('');
+  const [corrected, setCorrected] = useState<Access>();
   const submit = (event: Event): void => {
     event.preventDefault();
     onToken(token.trim());
   };
   return (
     <main class="narrow">
-      <form class="card" onSubmit={submit}>
+      <form class="card" onSubmit={submit} onInput={() => setCorrected(access)}>
         <h1>Raft console</h1>
         <p class="muted">This node needs a token. It is kept until you close the tab.</p>
         <label>
@@ -29,7 +32,7 @@ export function SignIn({ problem, onToken }: SignInProps): VNode {
             onInput={({ currentTarget }) => setToken(currentTarget.value)}
           />
         </label>
-        <Failure>{problem}</Failure>
+        <Failure>{corrected !== access && access.reason}</Failure>
         <button type="submit" class="primary">
           Sign in
         </button>

@@ -125,6 +125,10 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)(
       const { page, button, go } = await signInAsUser({ 'a/': 'read', 'zoë/': 'readwrite' });
       await expect.poll(() => button('Pause queue mails@a/').isDisabled()).toBe(true);
       expect(await button('Pause queue mails@zoë/').isEnabled()).toBe(true);
+      await go('data/a%2F');
+      expect(await button('New key').isDisabled()).toBe(true);
+      await go('data/zo');
+      await button('New key').click({ trial: true });
       await go('data/a%2F/a%2Fkey');
       expect(await button('Save').isDisabled()).toBe(true);
       await go(`data/${['zoë/', 'zoë/key'].map(encodeURIComponent).join('/')}`);

@@ -3,24 +3,15 @@ import { queue } from '@raft/coordination';
 import { MemoryNetwork, memoryStorage } from '@raft/core';
 import { KvClient } from '@raft/kv';
 import { tcpTransport } from '@raft/transport-tcp';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { whyNoService } from '../../../tooling/services/index.mjs';
-import { TestBrowser, violationsOn } from './support/browser.js';
-import { newMember, operate, serve } from './support/page.js';
+import { violationsOn } from './support/browser.js';
+import { newMember, serve } from './support/page.js';
+import { useBrowser } from './support/suite.js';
 
 describe.skipIf((await whyNoService('chromium')) !== undefined)('members in Chromium', { timeout: 120_000 }, () => {
-  let browser: TestBrowser;
-  beforeAll(async () => {
-    browser = await TestBrowser.start();
-  }, 180_000);
-  afterAll(() => browser?.[Symbol.asyncDispose]());
-
-  async function open(server, route = '') {
-    const page = await browser.open(`${server.url}/dashboard#/${route}`);
-    onTestFinished(() => page.close());
-    return operate(page);
-  }
+  const { openAt: open } = useBrowser();
 
   /** Three voters in three zones, and the learner n4 in the first. */
   async function startCluster() {

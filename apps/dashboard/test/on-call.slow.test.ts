@@ -133,9 +133,9 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
   it('the overview calls only the cluster healthy, and says if it could not read the queues', async () => {
     await openHealthyOverview();
     await shows('.headline', /^The cluster is healthy. is the leader/);
-    await page.route('**/read', (route) => route.fulfill({ contentType: 'application/json', body: '{' }));
+    await page.route('**/read?*', (route) => route.fulfill({ contentType: 'application/json', body: '{' }));
     await shows('.headline', /^The cluster is healthy.*The queues and schedules could not be checked/);
-    await page.unroute('**/read');
+    await page.unroute('**/read?*');
     await queue(kv, 'hooks').push(1);
     await shows('h1', 'The cluster is healthy, but jobs need attention');
   });

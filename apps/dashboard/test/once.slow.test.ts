@@ -1,32 +1,12 @@
 /** An action is done once, and the page says what has happened. */
 import { cron, queue } from '@raft/coordination';
-import { KvClient } from '@raft/kv';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { whyNoService } from '../../../tooling/services/index.mjs';
-import { TestBrowser, violationsOn } from './support/browser.js';
-import { newMember, operate, serve } from './support/page.js';
+import { violationsOn } from './support/browser.js';
+import { useBrowser, withDeadJobs } from './support/suite.js';
 
 describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chromium', { timeout: 120_000 }, () => {
-  let browser: TestBrowser;
-  beforeAll(async () => {
-    browser = await TestBrowser.start();
-  }, 180_000);
-  afterAll(() => browser?.[Symbol.asyncDispose]());
-
-  async function open(route: string) {
-    const node = newMember();
-    await node.start();
-    const page = await browser.open(`${(await serve(node)).url}/dashboard#/${route}`);
-    onTestFinished(() => page.close());
-    return { kv: new KvClient(node), ...operate(page) };
-  }
-
-  async function withDeadJobs(kv, count) {
-    const mails = queue(kv, 'mails', { attempts: 1 });
-    await mails.pushMany(Array.from({ length: count }, (_, i) => i));
-    for (let i = 0; i < count; i++) await (await mails.take()).nack();
-    return mails;
-  }
+  const { open } = useBrowser();
 
   describe('a double click', () => {
     it('on "Run now" runs a schedule once', async () => {
@@ -159,11 +139,11 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
       ['old', 'new'],
       [{ old: true }, '{"b":1.0, "a":["é"]}'],
     ])('a write over %j whose answer was lost is not blamed on someone else', async (old, text) => {
-      const { kv, press, fill, sees, page, go } = await open('data');
+      const { kv, press, fill, sees, loseResponse, go } = await open('data');
       await kv.set('greeting', old);
       await go('data//greeting');
       await fill(/^Value/, text);
-      await page.route('**/apply', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+      await loseResponse();
       await press('Save');
       await sees('It may have taken effect');
       await press('Save');
@@ -175,7 +155,8 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
       await withDeadJobs(kv, 1);
       await button(/^Retry job/).waitFor();
       const heldBack = [];
-      await page.route('**/read*', (route) => void heldBack.push(route));
+      const isOfAction = (route) => route.request().postDataJSON().query.read === 'trace';
+      await page.route('**/read*', (route) => (isOfAction(route) ? route.continue() : void heldBack.push(route)));
       await button(/^Retry job/).click();
       await notice.waitFor();
       // Longer than the wait after every click.

@@ -1,3 +1,12 @@
+import { Refusal } from '../refusal.js';
+
+/** The members are no longer those for which a plan was made. */
+export class MembersChanged extends Refusal {
+  constructor() {
+    super('The members have changed since this dialog was opened. Nothing was done.');
+  }
+}
+
 export type Values = Readonly<Record<string, string>>;
 
 export interface Field {
@@ -7,6 +16,8 @@ export interface Field {
   /** With choices, the field is a list. */
   readonly choices?: readonly string[];
   readonly isPort?: boolean;
+  /** What is wrong with a value, as a sentence. */
+  problem?(value: string): string | undefined;
 }
 
 /** What an action would do. */
@@ -28,5 +39,7 @@ export interface Action {
   readonly fields?: readonly Field[];
   /** What must be typed, for a change that is hard to undo. */
   readonly confirmWord?: string;
+  /** For a change of the members: it differs whenever the plan may. */
+  readonly basis?: string;
   plan(values: Values): Plan;
 }

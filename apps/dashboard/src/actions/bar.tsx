@@ -6,7 +6,6 @@ import { ActionDialog } from './dialog.js';
 
 /** Buttons, and the reasons for those that are disabled. */
 export function ActionBar({ actions }: { readonly actions: readonly Action[] }): VNode {
-  // Kept as it was when it was opened, so that what the user confirms does not change under their eyes.
   const [open, setOpen] = useState<Action | null>(null);
   const reasons = [...new Set(actions.flatMap(({ blocked }) => blocked ?? []))];
   const labelsFor = (reason: string): string =>
@@ -32,8 +31,8 @@ export function ActionBar({ actions }: { readonly actions: readonly Action[] }):
       ))}
       {open && (
         <ActionDialog
-          action={open}
-          blocked={actions.find(({ label }) => label === open.label)?.blocked ?? null}
+          opened={open}
+          current={actions.find(({ label }) => label === open.label) ?? open}
           onClose={() => setOpen(null)}
         />
       )}

@@ -1,8 +1,9 @@
 import type { ClusterView, MemberView } from '@raft/admin-http';
-import { getBackup, post } from '../api.js';
+import { getBackup, post, Rejection, timeouts } from '../api.js';
 import { type Console, whyNot } from '../context.js';
 import { bytes, number } from '../format.js';
-import type { Action, Field, Plan } from './action.js';
+import { Refusal } from '../refusal.js';
+import { type Action, type Field, MembersChanged, type Plan } from './action.js';
 
 export const votersOf = ({ members }: ClusterView): readonly string[] =>
   members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
@@ -10,18 +11,37 @@ export const votersOf = ({ members }: ClusterView): readonly string[] =>
 /** The view does not have the limit itself: only a learner that waits shows that it is reached. */
 const isAtLimit = ({ members }: ClusterView): boolean => members.some(({ waitsForVacancy }) => waitsForVacancy);
 
+/** One colon, or one after brackets, is not part of an IPv6 address. */
+const addressProblem = (address: string): string | undefined =>
+  /^[^:]*:[^:]*$|\]:|\//.test(address)
+    ? 'Give only a host name or an IP address as the address. The port has its own field.'
+    : undefined;
+
 const place = (address = '', port = ''): readonly Field[] => [
-  { name: 'address', label: 'Address', initial: address },
+  { name: 'address', label: 'Address', initial: address, problem: addressProblem },
   { name: 'port', label: 'Raft port', initial: port, isPort: true },
 ];
 
-/** The change applies only to the configuration that the user has seen. */
+/** `body` names the configuration or the leader that was shown, and `changed` is thrown if the cluster has another. */
+function ifExpected<T>(
+  path: string,
+  body: object,
+  changed: () => Refusal,
+  timeoutMs: number = timeouts.long,
+): Promise<T> {
+  return post<T>(path, body, { timeoutMs }).catch((error: unknown) => {
+    throw error instanceof Rejection && error.code === 'RAFT_CONFIG_MISMATCH' ? changed() : error;
+  });
+}
+
 function change(view: ClusterView, verb: string, fields: object, done: string): Pick<Plan, 'check' | 'run'> {
+  const path = `nodes/${verb}`;
   const body = { ...fields, expected_index: view.configurationIndex };
+  const changed = (): Refusal => new MembersChanged();
   return {
-    check: () => post(`nodes/${verb}`, { ...body, dry_run: true }),
+    check: () => ifExpected(path, { ...body, dry_run: true }, changed, timeouts.action),
     run: async () => {
-      const { pending, index } = await post<{ pending?: boolean; index?: number }>(`nodes/${verb}`, body);
+      const { pending, index } = await ifExpected<{ pending?: boolean; index?: number }>(path, body, changed);
       if (index === view.configurationIndex) return 'Nothing was changed, because the members were like that already.';
       return pending ? 'The member was reset. Start it with an empty data directory.' : done;
     },
@@ -30,10 +50,13 @@ function change(view: ClusterView, verb: string, fields: object, done: string): 
 
 function transfer({ leader }: ClusterView, target: string | undefined): Plan {
   const successor = target ?? 'the most up-to-date voter';
+  const changed = (): Refusal =>
+    new Refusal(`${leader} is no longer the leader. Nothing was changed. Close this dialog to see the current one.`);
   return {
     effect: `${leader} transfers leadership to ${successor}. Writes wait for a moment, and none is lost.`,
     run: async () => {
-      await (target ? post('leadership/transfer', { target_node_id: target }) : post('leadership/stepdown', {}));
+      const body = { target_node_id: target, expected_leader: leader };
+      await ifExpected(`leadership/${target ? 'transfer' : 'stepdown'}`, body, changed);
       return target ? `${target} is the leader.` : `${leader} has stepped down.`;
     },
   };
@@ -76,6 +99,7 @@ export function clusterActions(context: Console): readonly Action[] {
     {
       label: 'Add member',
       title: 'Add a member',
+      basis: String(view.configurationIndex),
       blocked: whyNoChange(context),
       fields: [
         { name: 'id', label: 'Id', initial: '' },
@@ -113,7 +137,7 @@ export function clusterActions(context: Console): readonly Action[] {
       plan: () => ({
         effect: `${nodeId} writes its state to disk and compacts its log. Other members are not affected.`,
         run: async () =>
-          `${nodeId} has a snapshot at ${number((await post<{ index: number }>('snapshot', {})).index)}.`,
+          `${nodeId} has a snapshot at ${number((await post<{ index: number }>('snapshot', {}, { timeoutMs: timeouts.long })).index)}.`,
       }),
     },
     {
@@ -140,6 +164,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
   const left = view.members.filter((one) => one.isAvailable && others.includes(one.id)).length;
   const needed = when(left <= others.length / 2, 'the remaining voters would have no quorum');
   const election = id === view.leader ? ' Another voter becomes the leader.' : '';
+  const basis = `${view.configurationIndex}${election}`;
   const successor = suffrage === 'voter' && isAtLimit(view) ? ' A waiting learner can then get the vote.' : '';
   return [
     {
@@ -150,6 +175,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
     },
     {
       label: 'Promote',
+      basis,
       title: `Promote ${id} to voter`,
       blocked: noChange ?? when(suffrage === 'voter', `${id} is a voter`) ?? absent,
       plan: () => ({
@@ -160,6 +186,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
     },
     {
       label: 'Demote',
+      basis,
       title: `Demote ${id} to learner`,
       blocked: noChange ?? learner ?? needed,
       plan: () => ({
@@ -170,6 +197,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
     },
     {
       label: 'Replace',
+      basis,
       title: `Replace the lost data of ${id}`,
       blocked: noChange ?? needed,
       confirmWord: id,
@@ -187,6 +215,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
     },
     {
       label: 'Remove',
+      basis,
       title: `Remove ${id}`,
       blocked: noChange ?? needed,
       confirmWord: id,

@@ -1,52 +1,94 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
-import { Refusal, RunDialog } from '../running.js';
-import type { Action, Field, Values } from './action.js';
+import { Failure } from '../parts.js';
+import { Refusal } from '../refusal.js';
+import { RunDialog } from '../running.js';
+import { type Action, type Field, MembersChanged, type Values } from './action.js';
 import { DryRun } from './dry-run.js';
 
 interface ActionDialogProps {
-  readonly action: Action;
-  readonly blocked: string | null;
+  /** The action as it was when the dialog was opened. */
+  readonly opened: Action;
+  readonly current: Action;
   onClose(): void;
 }
 
-/** Shows the dry run, and acts only on the values that passed it. */
-export function ActionDialog({ action, blocked, onClose }: ActionDialogProps): VNode {
-  const { fields = [], confirmWord } = action;
+function checkFields(fields: readonly Field[], values: Values): void {
+  for (const { name, label, problem } of fields) {
+    const value = values[name] ?? '';
+    const message = value === '' ? `Fill in the field ${label}.` : problem?.(value);
+    if (message !== undefined) throw new Refusal(message);
+  }
+}
+
+/**
+ * Shows the dry run, and acts only on the values and members that passed it. What the user confirms never changes under
+ * their eyes: only a refusal makes the dialog take up the current members, with a new dry run.
+ */
+export function ActionDialog({ opened, current, onClose }: ActionDialogProps): VNode {
+  const { fields = [], confirmWord } = opened;
+  const [action, setAction] = useState(opened);
   const [values, setValues] = useState<Values>(Object.fromEntries(fields.map(({ name, initial }) => [name, initial])));
   const [checked, setChecked] = useState<Values | null>(null);
   const [typed, setTyped] = useState('');
+  const [refused, setRefused] = useState<{ readonly action: Action; readonly message: string } | null>(null);
+  const [startsAlone, setStartsAlone] = useState(fields.every(({ initial }) => initial !== ''));
+  const isOpen = useRef(true);
+  useLayoutEffect(() => () => void Object.assign(isOpen, { current: false }), []);
   const plan = action.plan(values);
   const isChecked = plan.check === undefined || checked === values;
+  // The page may learn of the new members only a moment after the leader's refusal.
+  useLayoutEffect(() => {
+    if (refused?.action !== action || current.basis === action.basis) return;
+    setAction(current);
+    setStartsAlone(true);
+  }, [refused, current.basis]);
+  const edit = (name: string, value: string): void => {
+    setValues((last) => ({ ...last, [name]: value }));
+    setRefused(null);
+  };
   const dryRun = async (): Promise<null> => {
+    checkFields(fields, values);
     await plan.check?.().catch((error: unknown) => {
-      throw new Refusal(`The dry run failed: ${messageOf(error)}.`);
+      throw error instanceof Refusal ? error : new Refusal(`The dry run failed: ${messageOf(error)}.`);
     });
+    setTyped('');
     setChecked(values);
     return null;
+  };
+  const run = async (): Promise<string | null> => {
+    setStartsAlone(false);
+    try {
+      if (current.basis !== action.basis) throw new MembersChanged();
+      return await (isChecked ? plan.run() : dryRun());
+    } catch (error) {
+      if (!(error instanceof MembersChanged)) throw error;
+      // A dialog that was closed meanwhile could not tell, so it fails as usual.
+      if (!isOpen.current) throw error;
+      setChecked(null);
+      setRefused({ action, message: error.message });
+      return null;
+    }
   };
   return (
     <RunDialog
       title={action.title}
       verb={isChecked ? 'Confirm' : 'Dry run'}
-      run={isChecked ? plan.run : dryRun}
-      runsAtOnce={!isChecked && fields.every(({ initial }) => initial !== '')}
+      runsAtOnce={!isChecked && startsAlone}
       isUnconfirmed={isChecked && confirmWord !== undefined && typed !== confirmWord}
-      {...{ blocked, onClose }}
+      blocked={current.blocked}
+      {...{ run, onClose }}
     >
       {fields.map((field) => (
-        <Input
-          key={field.name}
-          field={field}
-          onValue={(value) => setValues((last) => ({ ...last, [field.name]: value }))}
-        />
+        <Input key={field.name} field={field} onValue={(value) => edit(field.name, value)} />
       ))}
+      <Failure>{refused && `${refused.message}${isChecked ? ' Read the new dry run.' : ''}`}</Failure>
       <div aria-live="polite">{isChecked && <DryRun plan={plan} />}</div>
       {isChecked && confirmWord !== undefined && (
         <label>
           Type {confirmWord} to confirm
-          <input autocomplete="off" onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
+          <input autocomplete="off" value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
         </label>
       )}
     </RunDialog>

@@ -1,12 +1,13 @@
 import { qualifiedName, type RecipeKind } from '@raft/kv/internal';
 import type { VNode } from 'preact';
-import { messageOf, post } from '../api.js';
+import { messageOf } from '../api.js';
 import { type Change, useChanges } from '../changes.js';
 import { duration } from '../format.js';
 import { Card, Table } from '../parts.js';
 import { ifEmpty, type Polled } from '../use-poll.js';
 import { type Entry, type Page, preview } from './map.js';
 import { byRecipe, useRecipeKeys } from './recipes.js';
+import { ifUnchanged, unchangedSince } from './unchanged.js';
 
 const limit = 1_000;
 
@@ -59,9 +60,9 @@ function release(name: string, entry: Entry): Change {
     warning:
       'The next waiter gets it at once. The holder is told if it is connected, but its work may still be running. Use this for a holder that hangs.',
     async run() {
-      const command = { type: 'delete', key, expect: { version } };
-      const { ok } = (await post<{ value: { ok: boolean } }>('apply', { command })).value;
-      return ok ? `${name} was released.` : `That holder no longer had ${name}. Nothing was changed.`;
+      const txn = { if: unchangedSince(version, key), then: [{ type: 'delete', key }] };
+      await ifUnchanged(txn, `That holder no longer had ${name}. Nothing was changed.`);
+      return `${name} was released.`;
     },
   };
 }

@@ -1,13 +1,16 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { messageOf, post } from '../api.js';
+import { messageOf, query } from '../api.js';
 import { useSession, whyNot, whyNotWrite } from '../context.js';
 import { numberIn } from '../jobs/form.js';
-import { Failure } from '../parts.js';
-import { Refusal, RunDialog } from '../running.js';
+import { Dialog, Failure } from '../parts.js';
+import { Refusal } from '../refusal.js';
+import { RunDialog } from '../running.js';
 import { useTimeLeft } from './expiry.js';
 import { type Draft, draftOf, isValueOf, labels, wireValueOf } from './forms.js';
-import { compareAndSet, type Entry, useQuery } from './map.js';
+import { type Entry, useQuery } from './map.js';
+import { type Step, withValue } from './txn.js';
+import { absent, ifUnchanged, unchangedSince } from './unchanged.js';
 
 interface EditorProps {
   /** With version 0, a key to create. */
@@ -23,8 +26,17 @@ export function OpenedKey({ name, ...rest }: Omit<EditorProps, 'entry'> & { read
   const first = useRef<Entry | null | undefined>(undefined);
   first.current ??= value;
   if (first.current) return <Editor entry={first.current} {...rest} />;
-  if (error !== undefined) return <Failure>{`${name} could not be read: ${messageOf(error)}.`}</Failure>;
-  return value === null ? <Failure>{`There is no key ${name}.`}</Failure> : null;
+  if (error === undefined && value === undefined) return null;
+  return (
+    <Dialog title="Key" onSubmit={async () => rest.onClose()} onClose={rest.onClose}>
+      <Failure>
+        {error === undefined ? `There is no key ${name}.` : `${name} could not be read: ${messageOf(error)}.`}
+      </Failure>
+      <div class="buttons end">
+        <button type="submit">Close</button>
+      </div>
+    </Dialog>
+  );
 }
 
 function checkedValueOf(draft: Draft): ReturnType<typeof wireValueOf> {
@@ -36,19 +48,16 @@ function checkedValueOf(draft: Draft): ReturnType<typeof wireValueOf> {
 }
 
 /** Why a key no longer has the version that was opened. `draft` is null for a deletion. */
-async function conflictOf({ key, version }: Entry, draft: Draft | null): Promise<Refusal> {
-  const read = await post<{ value: Entry | null }>('read', { query: queryOf(key) }).catch(() => undefined);
-  const current = read?.value;
+async function conflictOf({ key, version }: Entry, draft: Draft | null): Promise<string> {
+  const current = (await query<Entry | null>(queryOf(key)).catch(() => undefined))?.value;
   // That may be the user's own write, whose answer was lost.
-  if (current && draft && isValueOf(current, draft)) {
-    return new Refusal(`${key} has this value already. Nothing was written.`);
-  }
+  if (current && draft && isValueOf(current, draft)) return `${key} has this value already. Nothing was written.`;
   if (current === null && version > 0) {
     const next = draft === null ? '' : ' Copy your text, and create the key again.';
-    return new Refusal(`${key} has expired or was deleted. Nothing was written.${next}`);
+    return `${key} has expired or was deleted. Nothing was written.${next}`;
   }
   const cause = version === 0 ? 'This key exists already' : 'Someone has changed this key since you opened it';
-  return new Refusal(`${cause}. Nothing was written to ${key}. Copy your text, and open the key again.`);
+  return `${cause}. Nothing was written to ${key}. Copy your text, and open the key again.`;
 }
 
 export function Editor({ entry, onClose }: EditorProps): VNode {
@@ -57,14 +66,28 @@ export function Editor({ entry, onClose }: EditorProps): VNode {
   const [key, setKey] = useState(entry.key);
   const [draft, setDraft] = useState(() => draftOf(entry));
   const [ttl, setTtl] = useState('');
+  const [persists, setPersists] = useState(false);
   const [deletes, setDeletes] = useState(false);
   const timeLeftOf = useTimeLeft([entry]);
   // The name of a new key is not complete yet, so the map decides on it.
   const blocked = isNew ? whyNot(session, 'write') : whyNotWrite(session, { key });
+  const setting = (): Step => {
+    const { json, encoding } = checkedValueOf(draft);
+    const expiry = ttl === '' ? { lease: entry.lease } : { ttlMs: numberIn(ttl, 1_000) };
+    return withValue({ type: 'set', key, encoding, ...(!persists && expiry) }, json);
+  };
   const write = async (): Promise<string> => {
-    const value = deletes ? null : checkedValueOf(draft);
-    const isDone = await compareAndSet({ ...entry, key }, value, numberIn(ttl, 1_000));
-    if (!isDone) throw await conflictOf({ ...entry, key }, deletes ? null : draft);
+    // The list would show such a key like the one without the space.
+    if (isNew && (key !== key.trimEnd() || (entry.key === '' && key !== key.trimStart()))) {
+      throw new Refusal('The key begins or ends with a space. Remove it.');
+    }
+    await ifUnchanged(
+      {
+        if: isNew ? absent(key) : unchangedSince(entry.version, key),
+        then: [deletes ? { type: 'delete', key } : setting()],
+      },
+      () => conflictOf({ ...entry, key }, deletes ? null : draft),
+    );
     return `${key} was ${deletes ? 'deleted' : 'written'}.`;
   };
   return (
@@ -104,10 +127,29 @@ export function Editor({ entry, onClose }: EditorProps): VNode {
           Delete this key
         </label>
       )}
-      {isNew && (
+      {blocked === null && (
         <label>
-          TTL in seconds; empty for none
-          <input type="number" min={0.001} step="any" onInput={({ currentTarget }) => setTtl(currentTarget.value)} />
+          {entry.lease === undefined
+            ? 'TTL in seconds; empty for none'
+            : 'New TTL in seconds; empty to keep the expiry'}
+          <input
+            type="number"
+            min={0.001}
+            step="any"
+            disabled={persists || deletes}
+            defaultValue={ttl}
+            onInput={({ currentTarget }) => setTtl(currentTarget.value)}
+          />
+        </label>
+      )}
+      {entry.lease !== undefined && blocked === null && (
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={persists}
+            onInput={({ currentTarget }) => setPersists(currentTarget.checked)}
+          />{' '}
+          Never expire
         </label>
       )}
       <small>

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { useChanges } from '../changes.js';
-import { useSession, whyNot } from '../context.js';
+import { useSession, whyNotCreate } from '../context.js';
 import { counted } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
 import { ActionButton } from '../running.js';
@@ -37,7 +37,7 @@ export function Keys({ prefix, opened }: Place): VNode {
   const polled = useReads((read) => listing(prefix, starts.at(-1), read), JSON.stringify([prefix, starts]), revision);
   const { value: page, error } = polled;
   const timeLeftOf = useTimeLeft((page?.rows ?? []).flatMap((row) => ('entry' in row ? row.entry : [])));
-  const { value: count } = useQuery<number>({ type: 'count', prefix }, revision);
+  const { value: count, shownAt } = useQuery<number>({ type: 'count', prefix }, revision);
   const close = (): void => {
     setCreating(false);
     // A dialog reports its end a moment later, by when the user may be on another page.
@@ -60,10 +60,10 @@ export function Keys({ prefix, opened }: Place): VNode {
               onBlur={() => setTyped(undefined)}
             />
           </label>
-          <ActionButton blocked={whyNot(session, 'write')} onClick={() => setCreating(true)}>
+          <ActionButton blocked={whyNotCreate(session, prefix)} onClick={() => setCreating(true)}>
             New key
           </ActionButton>
-          {prefix !== '' && Boolean(count) && deletions.button(deletePrefix(prefix, count!))}
+          {prefix !== '' && Boolean(count) && deletions.button(deletePrefix(prefix, count!, shownAt))}
         </div>
         {prefix !== '' && <Folders prefix={prefix} />}
         {deletions.notes}
@@ -75,7 +75,12 @@ export function Keys({ prefix, opened }: Place): VNode {
         >
           {(page?.rows ?? []).map((row) => rowOf(row, prefix, timeLeftOf))}
         </Table>
-        <Pager afters={starts} next={page?.next} onChange={(changed) => setPaging({ prefix, starts: changed })} />
+        <Pager
+          afters={starts}
+          next={page?.next}
+          rows={page?.rows.length}
+          onChange={(changed) => setPaging({ prefix, starts: changed })}
+        />
         {isCreating && <Editor entry={{ key: prefix, value: '', version: 0 }} onClose={close} />}
         {opened !== '' && <OpenedKey key={opened} name={opened} onClose={close} />}
       </Card>

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
-import { post } from '../api.js';
-import { useSession } from '../context.js';
+import { query, timeouts } from '../api.js';
+import { useSession, useWarning } from '../context.js';
 import { type Polled, usePoll } from '../use-poll.js';
 
 export interface Entry {
@@ -17,45 +17,38 @@ export interface Page {
   readonly next: string | null;
 }
 
-type Read = <T>(query: object) => Promise<T>;
+export type Read = <T>(query: object) => Promise<T>;
+
+export interface Shown<T> extends Polled<T> {
+  /** The log index at which the value was read, for the conditions of `unchanged.ts`; 0 without a value. */
+  readonly shownAt: number;
+}
 
 /** Repeats the queries of `load`, and at once after an action or for another `revision`. Without a quorum only the node's own state can be read. */
-export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, revision = 0): Polled<T> {
+export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, revision = 0): Shown<T> {
   const { view, actions } = useSession();
   const { hasQuorum } = view;
-  const consistency = hasQuorum ? 'linearizable' : 'local';
-  const read: Read = async (query) => (await post<{ value: never }>('read?timeout=3s', { query, consistency })).value;
   const loadedAfter = useRef(actions.revision);
-  const reload = (): Promise<T> => {
-    const loading = load(read);
+  const reload = async (): Promise<{ readonly loaded: T; readonly shownAt: number }> => {
+    let shownAt = Number.MAX_SAFE_INTEGER;
+    const loading = load(async (asked) => {
+      const { value, index } = await query<never>(asked, hasQuorum ? 'linearizable' : 'local', timeouts.poll);
+      shownAt = Math.min(shownAt, index);
+      return value;
+    });
     if (loadedAfter.current !== actions.revision) actions.reloading(loading);
     loadedAfter.current = actions.revision;
-    return loading;
+    return { loaded: await loading, shownAt };
   };
-  return usePoll(reload, 3_000, subject, `${revision} ${actions.revision} ${hasQuorum}`);
+  const polled = usePoll(reload, 3_000, subject, `${revision} ${actions.revision} ${hasQuorum}`);
+  useWarning(polled);
+  const { value, ...rest } = polled;
+  return { ...rest, ...(value && { value: value.loaded }), shownAt: value?.shownAt ?? 0 };
 }
 
 /** Repeats a query. `more` gives fields that differ in each request. */
-export function useQuery<T>(query: object, revision = 0, more?: () => object): Polled<T> {
-  return useReads((read) => read<T>({ ...query, ...more?.() }), JSON.stringify(query), revision);
-}
-
-/** Writes a value, or deletes the key, if it still has the entry's version. Returns whether it had. */
-export async function compareAndSet(
-  { key, version, lease }: Omit<Entry, 'value'>,
-  value: { readonly json: string; readonly encoding?: 'base64' } | null,
-  ttlMs?: number,
-): Promise<boolean> {
-  const { json = null, encoding } = value ?? {};
-  // The text is not parsed here, which would round large numbers before the node could reject them.
-  const withValue = (fields: object): string => `${JSON.stringify(fields).slice(0, -1)},"value":${json}}`;
-  let command = withValue({ type: 'cas', key, expect: { version } });
-  if (json === null) command = JSON.stringify({ type: 'delete', key, expect: { version } });
-  else if ((lease ?? encoding ?? ttlMs) !== undefined) {
-    const set = withValue({ type: 'set', key, lease, ttlMs, encoding });
-    command = `{"type":"txn","if":[${JSON.stringify({ key, version })}],"then":[${set}]}`;
-  }
-  return (await post<{ value: { ok: boolean } }>('apply', `{"command":${command}}`)).value.ok;
+export function useQuery<T>(asked: object, revision = 0, more?: () => object): Shown<T> {
+  return useReads((read) => read<T>({ ...asked, ...more?.() }), JSON.stringify(asked), revision);
 }
 
 export function preview({ value, encoding }: Pick<Entry, 'value' | 'encoding'>): string {

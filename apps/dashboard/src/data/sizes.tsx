@@ -1,7 +1,7 @@
 import type { MapSizes, SizePart } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { messageOf, post } from '../api.js';
+import { messageOf, query, timeouts } from '../api.js';
 import { useSession } from '../context.js';
 import { bytes, number } from '../format.js';
 import { nameOf, queueLink } from '../jobs/requests.js';
@@ -21,8 +21,8 @@ export function Sizes({ prefix: typed, revision }: { readonly prefix: string; re
     return () => clearTimeout(timer);
   }, [typed]);
   const consistency = useSession().view.hasQuorum ? 'linearizable' : 'local';
-  const body = { query: { type: 'sizes', prefix }, consistency };
-  const measure = async (): Promise<MapSizes> => (await post<{ value: MapSizes }>('read?timeout=30s', body)).value;
+  const measure = async (): Promise<MapSizes> =>
+    (await query<MapSizes>({ type: 'sizes', prefix }, consistency, timeouts.long)).value;
   const polled = usePoll(measure, pauseMs, prefix, `${revision} ${consistency}`);
   const { value: sizes, error } = prefix === typed ? polled : {};
   const row = (key: string, name: VNode | string, part: MapSizes['rest']): VNode => (

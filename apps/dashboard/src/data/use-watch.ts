@@ -23,7 +23,7 @@ export function useWatch<T>(prefix: string, itemsOf: (batch: Change[]) => T[]): 
       const batch = await post<{ events: Change[]; index: number }>(
         'watch',
         { query: { prefix }, from },
-        ending.signal,
+        { signal: ending.signal },
       ).catch(() => null);
       if (ending.signal.aborted) return;
       const added = itemsOf(batch?.events ?? [])

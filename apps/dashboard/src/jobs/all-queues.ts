@@ -1,7 +1,6 @@
 import type { QueueStatus } from '@raft/coordination';
+import type { Read } from '../data/map.js';
 import type { QueueRef } from './requests.js';
-
-export type Read = <T>(query: object) => Promise<T>;
 
 export interface ListedQueue {
   readonly queue: QueueRef;

@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useSession, whyNotWrite } from '../context.js';
-import { ActionButton, type ActionButtonProps, Refusal, RunDialog } from '../running.js';
+import type { Once } from '../data/once.js';
+import { Refusal } from '../refusal.js';
+import { ActionButton, type ActionButtonProps, RunDialog } from '../running.js';
 import { keysOf, type QueueRef } from './requests.js';
 
 interface Field {
@@ -20,7 +22,7 @@ interface FormProps<Name extends string> {
   readonly fields: Readonly<Record<Name, Field>>;
   readonly queue: QueueRef;
   /** Returns the result in a sentence. */
-  run(values: Readonly<Record<Name, string>>): Promise<string>;
+  run(values: Readonly<Record<Name, string>>, once: Once): Promise<string>;
   onClose(): void;
 }
 
@@ -59,6 +61,12 @@ export function FormDialog<Name extends string>({
     Object.fromEntries(all.map(([name, { initial = '' }]) => [name, String(initial)])) as Record<Name, string>,
   );
   const blocked = whyNotWrite(useSession(), keysOf(queue));
+  // A space around a name is invisible, and comes with pasting. What the user has not touched stays exact.
+  const entered = ([name, { label, initial, required }]: [Name, Field]): [Name, string] => {
+    const value = values[name] === initial ? values[name] : values[name].trim();
+    if (required && value === '') throw new Refusal(`Fill in the field ${label}.`);
+    return [name, value];
+  };
   const control = ([name, { label, initial: _, type, ...attributes }]: [Name, Field]): VNode => {
     const onInput = ({ currentTarget: { value } }: { currentTarget: { value: string } }): void =>
       setValues((last) => ({ ...last, [name]: value }));
@@ -79,7 +87,10 @@ export function FormDialog<Name extends string>({
     );
   };
   return (
-    <RunDialog {...{ title, verb, blocked, onClose }} run={() => run(values)}>
+    <RunDialog
+      {...{ title, verb, blocked, onClose }}
+      run={(once) => run(Object.fromEntries(all.map(entered)) as typeof values, once)}
+    >
       {all.map(control)}
       {note && <small>{note}</small>}
     </RunDialog>

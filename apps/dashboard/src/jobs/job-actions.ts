@@ -1,12 +1,22 @@
-import { isJobId } from '@raft/kv/internal';
+import { isJobId, type KvJobTrace } from '@raft/kv/internal';
+import { query } from '../api.js';
 import type { Change } from '../changes.js';
-import { act, type Job, keysOf, type QueueRef } from './requests.js';
+import { ifUnchanged, unchangedSince } from '../data/unchanged.js';
+import { Refusal } from '../refusal.js';
+import { type Job, keysOf, prefixOf, type QueueRef, stepOf } from './requests.js';
 
 const outcomes = { retry: 'is waiting for a worker', cancel: 'was cancelled', remove: 'was removed' };
 
-function changeOfJob(queue: QueueRef, job: Job, action: keyof typeof outcomes, label: string): Change {
-  const { id, state, dedupeKey } = job;
-  return {
+/** The key of a job's value or record. It is written whenever the job dies, is delayed, becomes due or completes. */
+async function keyOf(queue: QueueRef, id: string): Promise<string> {
+  const { key, record } = (await query<KvJobTrace>({ type: 'queue', read: 'trace', ...queue, id })).value;
+  return key ?? `${prefixOf(queue)}results/${record}`;
+}
+
+/** What can be done with a job in its state. An unfinished job is cancelled, and a finished one is removed. */
+export function actionsOf(queue: QueueRef, { id, state, dedupeKey }: Job, shownAt: number): Change[] {
+  const movedOn = `Job ${id} has moved on meanwhile. Nothing was changed.`;
+  const change = (action: keyof typeof outcomes, label: string): Change => ({
     label,
     subject: `job ${id}`,
     writes: keysOf(queue),
@@ -15,21 +25,18 @@ function changeOfJob(queue: QueueRef, job: Job, action: keyof typeof outcomes, l
       warning: `The job is deleted for good.${action === 'cancel' ? ' If it is running, the signal of its handler aborts.' : ''}`,
     }),
     async run() {
-      if ((await act(queue, { action, id })).ok) return `Job ${id} ${outcomes[action]}.`;
-      if (action === 'retry' && state === 'dead' && dedupeKey !== undefined) {
-        return `Job ${id} was not retried: another job has its deduplication key ${dedupeKey}, or it is no longer dead.`;
-      }
-      return `Job ${id} has moved on meanwhile. Nothing was changed.`;
+      const txn = { if: unchangedSince(shownAt, await keyOf(queue, id)), then: [stepOf(queue, { action, id })] };
+      if ((await ifUnchanged<{ ok: boolean }>(txn, movedOn)).ok) return `Job ${id} ${outcomes[action]}.`;
+      const hasTwin = action === 'retry' && state === 'dead' && dedupeKey !== undefined;
+      throw new Refusal(
+        hasTwin ? `Job ${id} was not retried: another job has its deduplication key ${dedupeKey}.` : movedOn,
+      );
     },
-  };
-}
-
-/** What can be done with a job in its state. An unfinished job is cancelled, and a finished one is removed. */
-export function actionsOf(queue: QueueRef, job: Job): Change[] {
-  const cancel = changeOfJob(queue, job, 'cancel', 'Cancel');
-  const remove = changeOfJob(queue, job, 'remove', 'Remove');
-  if (job.state === 'dead') return [changeOfJob(queue, job, 'retry', 'Retry'), remove];
-  if (job.state === 'delayed') return [changeOfJob(queue, job, 'retry', 'Run now'), cancel];
-  if (job.state !== 'completed') return [cancel];
-  return isJobId(job.id) ? [] : [remove];
+  });
+  const cancel = change('cancel', 'Cancel');
+  const remove = change('remove', 'Remove');
+  if (state === 'dead') return [change('retry', 'Retry'), remove];
+  if (state === 'delayed') return [change('retry', 'Run now'), cancel];
+  if (state !== 'completed') return [cancel];
+  return isJobId(id) ? [] : [remove];
 }

@@ -1,5 +1,4 @@
-import { useReads } from '../data/map.js';
-import type { Polled } from '../use-poll.js';
+import { type Shown, useReads } from '../data/map.js';
 import { completedOf, type Job, type QueueRef, type State } from './requests.js';
 
 interface JobPage {
@@ -10,7 +9,7 @@ interface JobPage {
 const pageSize = 25;
 
 /** One page of the jobs in a state. Dead and completed ones are listed newest first. */
-export function useJobPage(queue: QueueRef, state: State, after: string | undefined): Polled<JobPage> {
+export function useJobPage(queue: QueueRef, state: State, after: string | undefined): Shown<JobPage> {
   const query = { type: 'queue', read: 'jobs', ...queue, state, limit: pageSize, after };
   return useReads(async (read) => {
     if (state !== 'dead' && state !== 'completed') return read<JobPage>(query);

@@ -1,18 +1,26 @@
-import { attemptsText } from '@raft/kv/internal';
+import { attemptsText, type KvJobTrace } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { messageOf } from '../api.js';
 import type { Changes } from '../changes.js';
-import { useReads } from '../data/map.js';
+import { type Entry, type Read, useReads } from '../data/map.js';
+import { withValue } from '../data/txn.js';
 import { duration, time, unknown } from '../format.js';
 import { Dialog, Failure, Figures } from '../parts.js';
-import { Refusal } from '../running.js';
+import { Refusal } from '../refusal.js';
 import { checkJson, FormButton, FormDialog, numberIn } from './form.js';
 import { actionsOf } from './job-actions.js';
-import { completedOf, type Job, nameOf, type QueueRef, sendWithValue } from './requests.js';
+import { completedOf, type Job, nameOf, prefixOf, type QueueRef } from './requests.js';
 
 export const attemptsOf = (job: Job): string => attemptsText(job, ' of ') ?? unknown;
 
 const textOf = (job: Job | null): string => JSON.stringify(job === null ? {} : job.value, null, 2);
+
+/** The one option that a job's listing lacks, and that a copy needs. */
+async function backoffOf(read: Read, queue: QueueRef, id: string): Promise<unknown> {
+  const { record } = await read<KvJobTrace>({ type: 'queue', read: 'trace', ...queue, id });
+  const meta = await read<Entry | null>({ type: 'get', key: `${prefixOf(queue)}meta/${record}` });
+  return Object(meta?.value).backoff;
+}
 
 interface JobDialogProps {
   readonly queue: QueueRef;
@@ -23,12 +31,16 @@ interface JobDialogProps {
 }
 
 export function JobDialog({ queue, id, changes, onCopy, onClose }: JobDialogProps): VNode {
-  const { value: job, error } = useReads(async (read) => {
+  const {
+    value: job,
+    error,
+    shownAt,
+  } = useReads(async (read): Promise<Job | null> => {
     // An id of the user's own may consist of digits too, and has precedence.
     for (const one of /^\d{1,15}$/.test(id) ? [id, id.padStart(16, '0')] : [id]) {
       const query = { type: 'queue', ...queue, id: one };
       const unfinished = await read<Job | null>({ ...query, read: 'job' });
-      if (unfinished !== null) return unfinished;
+      if (unfinished !== null) return { ...unfinished, backoff: await backoffOf(read, queue, one) };
       const record = await read<Job | null>({ ...query, read: 'completed' });
       if (record !== null) return completedOf(record);
     }
@@ -39,20 +51,24 @@ export function JobDialog({ queue, id, changes, onCopy, onClose }: JobDialogProp
       <Failure>{error !== undefined && `The job could not be read: ${messageOf(error)}.`}</Failure>
       {job === null && <p>The queue has no such job. Its record has expired, or it was removed, or never existed.</p>}
       {job && <JobDetails job={job} />}
-      <div class="buttons end">
-        {job && (
-          // The page shows the confirmation and the result.
-          <div class="buttons grow">{actionsOf(queue, job).map((change) => changes.button(change, onClose))}</div>
-        )}
-        {job?.value !== undefined && job.encoding === undefined && (
-          <FormButton queue={queue} onClick={() => onCopy(job)}>
-            Copy to a new job
-          </FormButton>
-        )}
-        <button type="submit" class="primary">
-          Close
-        </button>
-      </div>
+      <footer>
+        <div class="buttons end">
+          {job && (
+            // The page shows the confirmation and the result.
+            <div class="buttons grow">
+              {actionsOf(queue, job, shownAt).map((change) => changes.button(change, onClose))}
+            </div>
+          )}
+          {job?.value !== undefined && job.encoding === undefined && (
+            <FormButton queue={queue} onClick={() => onCopy(job)}>
+              Copy to a new job
+            </FormButton>
+          )}
+          <button type="submit" class="primary">
+            Close
+          </button>
+        </div>
+      </footer>
     </Dialog>
   );
 }
@@ -84,7 +100,8 @@ function JobDetails({ job }: { readonly job: Job }): VNode {
         </p>
       )}
       {job.error !== undefined && (
-        <section aria-label="Last error">
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take the focus
+        <section class="trace" aria-label="Last error" tabIndex={0}>
           <small>Last error</small>
           {job.error.split('\n').map((line, i) => (
             <div key={i} class={i === 0 ? 'wrap failure' : 'wrap muted'}>
@@ -117,16 +134,20 @@ interface NewJobProps {
 }
 
 export function NewJobDialog({ queue, like, onClose }: NewJobProps): VNode {
+  const kept = [
+    ...(like?.group === undefined ? [] : [`It joins the group ${like.group}.`]),
+    ...(like?.backoff === undefined ? [] : ['It has the backoff of the original.']),
+  ];
   return (
     <FormDialog
       title={`New job in ${nameOf(queue)}`}
       verb="Add"
-      note={like?.group && `It joins the group ${like.group}.`}
+      note={kept.join(' ')}
       {...{ queue, onClose }}
       fields={{
         value: { label: 'Value, as JSON', type: 'json', initial: textOf(like) },
         id: { label: 'Custom id; nothing is added if it is in use' },
-        delay: { label: 'Delay in seconds', type: 'number', min: 0 },
+        delay: { label: 'Delay in seconds', type: 'number', min: 0, step: 'any' },
         runAt: { label: 'Or run at, in local time', type: 'datetime-local' },
         timeout: {
           label: 'Run timeout in seconds',
@@ -137,8 +158,10 @@ export function NewJobDialog({ queue, like, onClose }: NewJobProps): VNode {
         },
         priority: { label: 'Priority; higher goes first', type: 'number', initial: like?.priority },
         attempts: { label: 'Attempts', type: 'number', min: 1, initial: like?.attempts },
+        stalls: { label: 'Maximum stalls', type: 'number', min: 0, initial: like?.maxStalls },
+        dedupeKey: { label: 'Deduplication key', initial: like?.dedupeKey },
       }}
-      run={async ({ value, id, delay, runAt, timeout, priority, attempts }) => {
+      run={async ({ value, id, delay, runAt, timeout, priority, attempts, stalls, dedupeKey }, once) => {
         checkJson(value);
         if (Number(delay) > 0 && runAt !== '') throw new Refusal('Give either a delay or a time to run at.');
         const step = {
@@ -150,11 +173,17 @@ export function NewJobDialog({ queue, like, onClose }: NewJobProps): VNode {
           runTimeoutMs: numberIn(timeout, 1_000),
           priority: numberIn(priority) || undefined,
           attempts: numberIn(attempts),
+          maxStalls: numberIn(stalls),
+          dedupeKey: dedupeKey || undefined,
           group: like?.group,
+          backoff: like?.backoff,
         };
-        const pushed = await sendWithValue<{ id: string; duplicate: boolean }>(step, value);
-        if (pushed.duplicate) throw new Refusal(`Nothing was added, because the queue has a job with the id ${id}.`);
-        return `Job ${pushed.id} was added.`;
+        const { results } = await once.transact<{ id: string; duplicate: boolean }>({ then: [withValue(step, value)] });
+        const pushed = results[0]!;
+        if (!pushed.duplicate) return `Job ${pushed.id} was added.`;
+        const cause =
+          pushed.id === id ? `the queue has a job with the id ${id}` : `job ${pushed.id} has this deduplication key`;
+        throw new Refusal(`Nothing was added, because ${cause}.`);
       }}
     />
   );

@@ -48,17 +48,22 @@ export function QueueSchedules({
       <StoredTable
         label="Table of schedules"
         rows={(polled.value?.schedules ?? []).map((schedule) => ({ queue, schedule }))}
+        shownAt={polled.shownAt}
         empty={ifEmpty('There are no schedules here.', polled)}
         changes={changes}
       />
-      <Pager afters={afters} next={polled.value?.next} onChange={(changed) => setPlace({ start, afters: changed })} />
+      <Pager
+        afters={afters}
+        next={polled.value?.next}
+        rows={polled.value?.schedules.length}
+        onChange={(changed) => setPlace({ start, afters: changed })}
+      />
       {isAdding && (
         <FormDialog
           title="New schedule"
           verb="Save"
-          note="It replaces a schedule with the same id, and keeps the options of its jobs."
           {...{ fields, queue }}
-          run={(values) => save(queue, values, false)}
+          run={(values) => save(queue, values)}
           onClose={() => setAdding(false)}
         />
       )}

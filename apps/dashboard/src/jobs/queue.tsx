@@ -2,11 +2,12 @@ import type { QueueStatus } from '@raft/coordination';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
-import { type Change, type Changes, useChanges } from '../changes.js';
-import { counted, duration, number } from '../format.js';
+import { type Changes, useChanges } from '../changes.js';
+import { duration, number } from '../format.js';
 import { Card, Failure, Figures, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
 import { Activity } from './activity.js';
+import { removeAll, retryAll, type ShownJobs } from './all-jobs.js';
 import { Events } from './events.js';
 import { FormButton } from './form.js';
 import { JobDialog, NewJobDialog } from './job.js';
@@ -15,23 +16,13 @@ import { cells, columnsOf } from './job-columns.js';
 import { useJobPage } from './job-page.js';
 import { QueueSchedules } from './queue-schedules.js';
 import { oldestOf, pauseOrResume, QueueState } from './queues.js';
-import {
-  actOnAll,
-  type Job,
-  keysOf,
-  nameOf,
-  type QueueRef,
-  queueLink,
-  type State,
-  states,
-  useQueues,
-} from './requests.js';
+import { type Job, nameOf, type QueueRef, queueLink, states, useQueues } from './requests.js';
 import { Retention } from './retention.js';
 import { Workers } from './workers.js';
 
 export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; readonly state: string }): VNode {
   const changes = useChanges();
-  const { value: status, error } = useQueues<QueueStatus>({ read: 'status', ...queue });
+  const { value: status, error, shownAt } = useQueues<QueueStatus>({ read: 'status', ...queue });
   /** `job` is the value that a new job starts with. */
   const [dialog, setDialog] = useState<{ readonly id: string } | { readonly job: Job | null } | null>(null);
   const state = states.find((one) => one === given) ?? 'waiting';
@@ -66,8 +57,8 @@ export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; r
         </nav>
         <Jobs
           key={state}
-          {...{ queue, state, changes }}
-          count={status?.[state] ?? 0}
+          changes={changes}
+          shown={{ queue, state, count: status?.[state] ?? 0, shownAt }}
           onOpen={(id) => setDialog({ id })}
         />
       </section>
@@ -77,7 +68,7 @@ export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; r
         <Events queue={queue} />
       </div>
       <QueueSchedules queue={queue} count={status?.schedules} />
-      {status && <Retention queue={queue} retention={status.retention} />}
+      {status && <Retention queue={queue} retention={status.retention} shownAt={shownAt} />}
       {dialog && 'id' in dialog && (
         <JobDialog
           queue={queue}
@@ -109,42 +100,23 @@ function Summary({ status }: { readonly status: QueueStatus }): VNode {
 }
 
 interface JobsProps {
-  readonly queue: QueueRef;
-  readonly state: State;
-  readonly count: number;
+  readonly shown: ShownJobs;
   readonly changes: Changes;
   onOpen(id: string): void;
 }
 
-function Jobs({ queue, state, count, changes, onOpen }: JobsProps): VNode {
+function Jobs({ shown, changes, onOpen }: JobsProps): VNode {
+  const { queue, state, count } = shown;
   const [afters, setAfters] = useState<readonly string[]>([]);
-  const { value: page, error } = useJobPage(queue, state, afters.at(-1));
+  const { value: page, error, shownAt } = useJobPage(queue, state, afters.at(-1));
   const columns = columnsOf[state];
-  const retryAll: Change = {
-    label: 'Retry all',
-    subject: 'dead jobs',
-    writes: keysOf(queue),
-    warning: `All dead jobs of ${nameOf(queue)}, now ${number(count)}, run again with all their attempts.`,
-    async run() {
-      const retried = await actOnAll(queue, { action: 'retryAll' });
-      const rest = retried < count ? ' A job whose deduplication key is in use stays dead.' : '';
-      return `${counted(retried, 'job')} will be retried.${rest}`;
-    },
-  };
-  const removeAll: Change = {
-    label: 'Remove all',
-    subject: `${state} jobs`,
-    writes: keysOf(queue),
-    warning: `All ${state} jobs of ${nameOf(queue)}, now ${number(count)}, are deleted for good.`,
-    run: async () => `Removed ${counted(await actOnAll(queue, { action: 'removeAll', state }), 'job')}.`,
-  };
   return (
     <>
       <Failure>{error !== undefined && `The jobs could not be read: ${messageOf(error)}.`}</Failure>
       <Table
         label="Table of jobs"
         head={['Id', ...columns, 'Actions']}
-        empty={ifEmpty(`No ${afters.length > 0 ? 'further ' : ''}job is ${state}.`, { value: page, error })}
+        empty={ifEmpty(`No job is ${state}.`, { value: page, error })}
       >
         {(page?.jobs ?? []).map((job) => (
           <tr key={job.id}>
@@ -157,14 +129,14 @@ function Jobs({ queue, state, count, changes, onOpen }: JobsProps): VNode {
             {columns.map((name) => (
               <td key={name}>{cells[name](job)}</td>
             ))}
-            <td class="row-actions">{actionsOf(queue, job).map((change) => changes.button(change))}</td>
+            <td class="row-actions">{actionsOf(queue, job, shownAt).map((change) => changes.button(change))}</td>
           </tr>
         ))}
       </Table>
       <div class="buttons">
-        {count > 0 && state === 'dead' && changes.button(retryAll)}
-        {count > 0 && changes.button(removeAll)}
-        <Pager afters={afters} next={page?.next} onChange={setAfters} />
+        {count > 0 && state === 'dead' && changes.button(retryAll(shown))}
+        {count > 0 && changes.button(removeAll(shown))}
+        <Pager afters={afters} next={page?.next} rows={page?.jobs.length} onChange={setAfters} />
       </div>
     </>
   );

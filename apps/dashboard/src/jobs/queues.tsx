@@ -3,10 +3,11 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { type Change, useChanges } from '../changes.js';
+import { transact } from '../data/txn.js';
 import { counted, duration, number, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
-import { act, keysOf, nameOf, type QueueRef, queueLink, states, useQueues } from './requests.js';
+import { keysOf, nameOf, type QueueRef, queueLink, states, stepOf, useQueues } from './requests.js';
 
 export function pauseOrResume(queue: QueueRef, { paused }: QueueStatus): Change {
   const name = nameOf(queue);
@@ -15,16 +16,17 @@ export function pauseOrResume(queue: QueueRef, { paused }: QueueStatus): Change 
     subject: `queue ${name}`,
     writes: keysOf(queue),
     async run() {
-      await act(queue, { action: 'configure', paused: !paused });
+      await transact({ then: [stepOf(queue, { action: 'configure', paused: !paused })] });
       return paused ? `${name} was resumed.` : `${name} is paused. Its active jobs go on.`;
     },
   };
 }
 
 export function QueueState({ status }: { readonly status: QueueStatus }): VNode {
-  const { paused, active, waiting, idleWorkers } = status;
+  const { paused, active, waiting, idleWorkers, pausedWorkers = 0 } = status;
   if (paused) return <Badge tone="warn">paused</Badge>;
   if (active > 0) return <Badge tone="good">working</Badge>;
+  if (idleWorkers === 0 && pausedWorkers > 0) return <Badge tone="warn">workers paused</Badge>;
   return waiting > 0 && idleWorkers === 0 ? <Badge tone="warn">no worker</Badge> : <Badge tone="plain">idle</Badge>;
 }
 
@@ -51,10 +53,7 @@ export function Queues(): VNode {
         <input type="search" onInput={({ currentTarget }) => setFilter(currentTarget.value)} />
       </label>
       {changes.notes}
-      <Failure>
-        {error !== undefined &&
-          `The queues could not be read: ${messageOf(error)}. Every member must have this release.`}
-      </Failure>
+      <Failure>{error !== undefined && `The queues could not be read: ${messageOf(error)}.`}</Failure>
       <Table
         label="Table of queues"
         head={[
@@ -96,7 +95,7 @@ export function Queues(): VNode {
           </tr>
         ))}
       </Table>
-      <Pager afters={afters} next={page?.next} onChange={setAfters} />
+      <Pager afters={afters} next={page?.next} rows={page?.queues.length} onChange={setAfters} />
     </Card>
   );
 }

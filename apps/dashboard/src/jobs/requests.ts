@@ -1,9 +1,7 @@
 import type { JobInfo, JobState } from '@raft/coordination';
 import { qualifiedName, recipePrefix } from '@raft/kv/internal';
-import { post } from '../api.js';
-import { useQuery } from '../data/map.js';
+import { type Shown, useQuery } from '../data/map.js';
 import type { Keys } from '../data/permissions.js';
-import type { Polled } from '../use-poll.js';
 
 export type State = JobState | 'completed';
 
@@ -15,6 +13,8 @@ export interface Job extends Partial<Omit<JobInfo<unknown>, 'state'>> {
   readonly pushedAt: number;
   readonly encoding?: 'base64';
   readonly finishedAt?: number;
+  /** Only in the job's own dialog. */
+  readonly backoff?: unknown;
   /** As text. */
   readonly result?: string | undefined;
 }
@@ -48,43 +48,9 @@ export function completedOf({ id: sequence, pushedAt, value: record }: Job): Job
 }
 
 /** Repeats a query about queues. Ages are counted up to the time of each request. */
-export function useQueues<T>(query: { readonly read: string } & Record<string, unknown>): Polled<T> {
+export function useQueues<T>(query: { readonly read: string } & Record<string, unknown>): Shown<T> {
   const hasAges = ['queues', 'status', 'activity'].includes(query.read);
   return useQuery<T>({ type: 'queue', ...query }, 0, () => (hasAges ? { now: Date.now() } : {}));
 }
 
-interface Outcome {
-  readonly ok?: boolean;
-  readonly count?: number;
-  readonly left?: number;
-  readonly next?: string;
-}
-
-export async function transact<R>(txn: object): Promise<{ readonly ok: boolean; readonly results: readonly R[] }> {
-  return (await post<{ value: { ok: boolean; results: R[] } }>('apply', { command: { type: 'txn', ...txn } })).value;
-}
-
-export async function act(queue: QueueRef, action: object): Promise<Outcome> {
-  return (await transact<Outcome>({ then: [{ type: 'queue', ...queue, ...action }] })).results[0]!;
-}
-
-/** One command changes a bounded number of jobs. This repeats it for those that were there at the start, and returns their number. */
-export async function actOnAll(queue: QueueRef, action: object): Promise<number> {
-  let done = 0;
-  let total = Infinity;
-  for (let after: string | undefined; done < total;) {
-    const { count = 0, left = 0, next } = await act(queue, { ...action, after });
-    done += count;
-    after = next;
-    if (count > 0) total = Math.min(total, done + left);
-    else if (next === undefined) break;
-  }
-  return done;
-}
-
-/** Sends a step with a value. The text is not parsed here, which would round large numbers before the node could reject them. */
-export async function sendWithValue<R>(fields: object, json: string): Promise<R> {
-  const step = `${JSON.stringify(fields).slice(0, -1)},"value":${json}}`;
-  const body = `{"command":{"type":"txn","then":[${step}]}}`;
-  return (await post<{ value: { results: R[] } }>('apply', body)).value.results[0]!;
-}
+export const stepOf = (queue: QueueRef, action: object): object => ({ type: 'queue', ...queue, ...action });

@@ -5,11 +5,12 @@ import { messageOf } from '../api.js';
 import { type Change, type Changes, useChanges } from '../changes.js';
 import { useReads } from '../data/map.js';
 import { useRecipeKeys } from '../data/recipes.js';
+import { absent, ifUnchanged } from '../data/unchanged.js';
 import { duration, number, time, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table, type Tone } from '../parts.js';
+import { Refusal } from '../refusal.js';
 import { ifEmpty } from '../use-poll.js';
 import { fieldsOf, isPaused, overdueMsOf, type Schedule, schedulesOf, ticksOf } from './cron-state.js';
-import { transact } from './requests.js';
 import { storedSchedules } from './stored-schedules.js';
 import { StoredTable } from './stored-table.js';
 
@@ -51,11 +52,12 @@ function StoredSchedules({ start, changes }: ListProps): VNode {
       <StoredTable
         label="Table of stored schedules"
         rows={page?.rows ?? []}
+        shownAt={polled.shownAt}
         empty={ifEmpty(page?.next ? 'None so far. Next searches more queues.' : 'None.', polled)}
         changes={changes}
         showsQueue
       />
-      <Pager afters={afters} next={page?.next} onChange={setAfters} />
+      <Pager afters={afters} next={page?.next} rows={page?.rows.length} onChange={setAfters} />
     </>
   );
 }
@@ -80,7 +82,7 @@ function CronSchedules({ start, changes }: ListProps): VNode {
           <Row key={schedule.prefix} schedule={schedule} changes={changes} />
         ))}
       </Table>
-      <Pager afters={afters} next={next} onChange={setAfters} />
+      <Pager afters={afters} next={next} rows={page && schedules.length} onChange={setAfters} />
     </>
   );
 }
@@ -161,15 +163,15 @@ function changesOf(schedule: Schedule): Change[] {
   const about = { subject: `schedule ${name}`, writes: { prefix } };
   const control = `${prefix}control`;
   const request = `${prefix}request`;
-  const change = async (condition: object, step: object, done: string, otherwise: string): Promise<string> =>
-    (await transact({ if: [{ key: `${prefix}tick`, exists: true }, condition], then: [step] })).ok ? done : otherwise;
-  const setControl = (op: string, value: object, done: string): Promise<string> =>
-    change(
-      { key: control, op, value: { paused: true } },
-      { type: 'set', key: control, value },
-      done,
-      `${name} has moved on meanwhile. Nothing was changed.`,
-    );
+  const exists = { key: `${prefix}tick`, exists: true };
+  const setControl = async (op: string, value: object, done: string): Promise<string> => {
+    const txn = {
+      if: [exists, { key: control, op, value: { paused: true } }],
+      then: [{ type: 'set', key: control, value }],
+    };
+    await ifUnchanged(txn, `${name} has moved on meanwhile. Nothing was changed.`);
+    return done;
+  };
   return [
     isPaused(schedule)
       ? {
@@ -181,26 +183,22 @@ function changesOf(schedule: Schedule): Change[] {
     {
       label: 'Run now',
       ...about,
-      run: () =>
-        change(
-          { key: request, exists: false },
-          { type: 'set', key: request, value: Date.now() },
-          `A run of ${name} was requested.`,
-          'A run is requested already.',
-        ),
+      async run(once) {
+        const txn = { if: [exists, ...absent(request)], then: [{ type: 'set', key: request, value: Date.now() }] };
+        if ((await once.transact(txn)).ok) return `A run of ${name} was requested.`;
+        throw new Refusal(`A run is requested already, or ${name} was removed.`);
+      },
     },
     {
       label: 'Remove',
       ...about,
       warning:
         'Its pause, its counts and its missed ticks are deleted. An instance that still runs it starts it again.',
-      run: () =>
-        change(
-          { key: `${prefix}running`, exists: false },
-          { type: 'deleteRange', prefix },
-          `${name} was removed.`,
-          `${name} has a run in progress, and was not removed.`,
-        ),
+      async run() {
+        const txn = { if: [exists, ...absent(`${prefix}running`)], then: [{ type: 'deleteRange', prefix }] };
+        await ifUnchanged(txn, `${name} has a run in progress, or was removed already. Nothing was changed.`);
+        return `${name} was removed.`;
+      },
     },
   ];
 }

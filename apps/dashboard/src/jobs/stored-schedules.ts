@@ -1,11 +1,14 @@
 import type { SchedulePage } from '@raft/coordination';
 import { scheduleRuleOf } from '@raft/coordination/internal';
-import { post } from '../api.js';
+import { query } from '../api.js';
 import type { Change } from '../changes.js';
-import { Refusal } from '../running.js';
-import { allQueues, type Read } from './all-queues.js';
+import type { Read } from '../data/map.js';
+import { withValue } from '../data/txn.js';
+import { absent, ifUnchanged, unchangedSince } from '../data/unchanged.js';
+import { Refusal } from '../refusal.js';
+import { allQueues } from './all-queues.js';
 import { checkJson } from './form.js';
-import { act, keysOf, nameOf, prefixOf, type QueueRef, sendWithValue, transact } from './requests.js';
+import { keysOf, nameOf, prefixOf, type QueueRef, stepOf } from './requests.js';
 
 /** Any further field is an option of the schedule's jobs. */
 export interface StoredSchedule {
@@ -20,6 +23,10 @@ export interface StoredSchedule {
 export interface ListedSchedule {
   readonly queue: QueueRef;
   readonly schedule: StoredSchedule;
+}
+
+export interface ShownSchedule extends ListedSchedule {
+  readonly shownAt: number;
 }
 
 export const pageSize = 25;
@@ -44,11 +51,11 @@ export async function storedSchedules(
   const matchesIn = async (queue: QueueRef): Promise<ListedSchedule[]> => {
     const idStart = nameOf(queue).startsWith(start) ? '' : start;
     const after = (prefixOf(queue) === firstPrefix && lastId) || before(idStart);
-    const query = { type: 'queue', read: 'schedules', ...queue, limit: pageSize + 1 };
+    const asked = { type: 'queue', read: 'schedules', ...queue, limit: pageSize + 1 };
     const found: StoredSchedule[] = [];
     // Large values end a response early.
     for (let next: string | null = after; next !== null && found.length <= pageSize;) {
-      const page: SchedulePage<unknown> = await read({ ...query, after: next });
+      const page: SchedulePage<unknown> = await read({ ...asked, after: next });
       found.push(...page.schedules.filter(({ id }) => id.startsWith(idStart)));
       next = page.next?.startsWith(idStart) ? page.next : null;
     }
@@ -73,21 +80,36 @@ interface Entered {
   readonly value: string | undefined;
 }
 
-/** Stores a schedule. The map replaces all of it, so what was not entered is taken from the stored one. */
+/** Each change of a schedule writes this key, and a tick does not. */
+const keyOf = (queue: QueueRef, id: string): string => `${prefixOf(queue)}schedule-values/${id}`;
+
+async function conflictOf(queue: QueueRef, id: string): Promise<string> {
+  const { value } = await query<StoredSchedule | null>({ type: 'queue', read: 'schedule', ...queue, id });
+  if (value === null) return `Schedule ${id} no longer exists. Nothing was changed.`;
+  return `Schedule ${id} has changed since it was shown, and is now "${value.expression}" in ${value.timeZone}. Nothing was written. Open it again.`;
+}
+
+/** Adds a schedule, or edits the one that was shown. The map replaces all of it, so what was not entered is taken from that. */
 export async function save(
   queue: QueueRef,
   { id, expression, zone, value }: Entered,
-  isEdit: boolean,
+  shown?: ShownSchedule,
 ): Promise<string> {
   if (value !== undefined) checkJson(value);
   const rule = ruleOf(id, expression, zone);
-  const query = { type: 'queue', read: 'schedule', ...queue, id };
-  const { value: stored } = await post<{ value: StoredSchedule | null }>('read', { query });
-  if (stored === null && isEdit) return `Schedule ${id} no longer exists. Nothing was changed.`;
+  const stored = shown?.schedule;
   const job = Object.fromEntries(Object.entries(stored ?? {}).filter(([name]) => !ownFields.includes(name)));
-  const step = { type: 'queue', ...queue, action: 'schedule', id, rule, job };
-  if (value === undefined) await transact({ then: [{ ...step, value: stored?.value, encoding: stored?.encoding }] });
-  else await sendWithValue(step, value);
+  const step = stepOf(queue, { action: 'schedule', id, rule, job });
+  const then = [
+    value === undefined ? { ...step, value: stored?.value, encoding: stored?.encoding } : withValue(step, value),
+  ];
+  const key = keyOf(queue, id);
+  if (shown === undefined) {
+    await ifUnchanged(
+      { if: absent(key), then },
+      `Schedule ${id} exists already. Nothing was written. Edit it, or choose another id.`,
+    );
+  } else await ifUnchanged({ if: unchangedSince(shown.shownAt, key), then }, () => conflictOf(queue, id));
   return `Schedule ${id} was stored.`;
 }
 
@@ -101,13 +123,19 @@ function ruleOf(id: string, expression: string, zone: string): ReturnType<typeof
 
 const ownFields: readonly string[] = ['id', 'expression', 'timeZone', 'nextTick', 'value', 'encoding'];
 
-export function removal(queue: QueueRef, id: string): Change {
+export function removal({ queue, schedule: { id }, shownAt }: ShownSchedule): Change {
   return {
     label: 'Remove',
     subject: `schedule ${id}`,
     writes: keysOf(queue),
     warning: 'It pushes no more jobs. Those that it has pushed stay.',
-    run: async () =>
-      `Schedule ${id} ${(await act(queue, { action: 'unschedule', id })).ok ? 'was removed' : 'no longer exists'}.`,
+    async run() {
+      const txn = {
+        if: unchangedSince(shownAt, keyOf(queue, id)),
+        then: [stepOf(queue, { action: 'unschedule', id })],
+      };
+      await ifUnchanged(txn, () => conflictOf(queue, id));
+      return `Schedule ${id} was removed.`;
+    },
   };
 }

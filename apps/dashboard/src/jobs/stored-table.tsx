@@ -7,19 +7,20 @@ import { Badge, Table } from '../parts.js';
 import { leastOverdueMs } from './cron-state.js';
 import { FormButton, FormDialog } from './form.js';
 import { nameOf, prefixOf, queueLink } from './requests.js';
-import { type ListedSchedule, removal, save } from './stored-schedules.js';
+import { type ListedSchedule, removal, type ShownSchedule, save } from './stored-schedules.js';
 
 interface StoredTableProps {
   readonly label: string;
   readonly rows: readonly ListedSchedule[];
+  readonly shownAt: number;
   readonly empty: string;
   readonly changes: Changes;
   readonly showsQueue?: boolean;
 }
 
 /** Schedules that the map stores for queues. */
-export function StoredTable({ label, rows, empty, changes, showsQueue }: StoredTableProps): VNode {
-  const [edited, setEdited] = useState<ListedSchedule | null>(null);
+export function StoredTable({ label, rows, shownAt, empty, changes, showsQueue }: StoredTableProps): VNode {
+  const [edited, setEdited] = useState<ShownSchedule | null>(null);
   const rowOf = ({ queue, schedule }: ListedSchedule): VNode => {
     const { id, expression, timeZone, nextTick } = schedule;
     const lateMs = Date.now() - nextTick;
@@ -41,10 +42,14 @@ export function StoredTable({ label, rows, empty, changes, showsQueue }: StoredT
           <code class="clip">{preview(schedule)}</code>
         </td>
         <td class="row-actions">
-          <FormButton queue={queue} aria-label={`Edit schedule ${id}`} onClick={() => setEdited({ queue, schedule })}>
+          <FormButton
+            queue={queue}
+            aria-label={`Edit schedule ${id}`}
+            onClick={() => setEdited({ queue, schedule, shownAt })}
+          >
             Edit
           </FormButton>
-          {changes.button(removal(queue, id))}
+          {changes.button(removal({ queue, schedule, shownAt }))}
         </td>
       </tr>
     );
@@ -63,7 +68,8 @@ export function StoredTable({ label, rows, empty, changes, showsQueue }: StoredT
   );
 }
 
-function EditDialog({ queue, schedule, onClose }: ListedSchedule & { onClose(): void }): VNode {
+function EditDialog({ onClose, ...shown }: ShownSchedule & { onClose(): void }): VNode {
+  const { queue, schedule } = shown;
   const { id, encoding } = schedule;
   const json = encoding === undefined ? JSON.stringify(schedule.value, null, 2) : undefined;
   const fields: Record<string, { label: string; initial: string; required?: true; type?: 'json' }> = {
@@ -78,7 +84,7 @@ function EditDialog({ queue, schedule, onClose }: ListedSchedule & { onClose(): 
       note={`It keeps ${json === undefined ? 'its bytes and ' : ''}the options of its jobs. A program that sets this schedule undoes the edit.`}
       fields={fields}
       run={({ expression = '', zone = '', value }) =>
-        save(queue, { id, expression, zone, value: value === json ? undefined : value }, true)
+        save(queue, { id, expression, zone, value: value === json ? undefined : value }, shown)
       }
       {...{ queue, onClose }}
     />

@@ -1,31 +1,45 @@
 import type { WorkerSettings } from '@raft/coordination';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { post } from '../api.js';
+import { query } from '../api.js';
 import { useChanges } from '../changes.js';
-import { compareAndSet, type Entry, type Page, useQuery } from '../data/map.js';
+import { type Entry, type Page, useQuery } from '../data/map.js';
+import type { Txn } from '../data/txn.js';
+import { ifUnchanged, unchangedSince } from '../data/unchanged.js';
 import { Badge, Card, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
 import { FormButton, FormDialog } from './form.js';
 import { prefixOf, type QueueRef } from './requests.js';
 
 /** A worker watches its own key, and adopts a value with `isRequest`. */
-async function configure(key: string, settings: Partial<WorkerSettings>): Promise<string> {
-  for (;;) {
-    const { value: entry } = await post<{ value: Entry | null }>('read', { query: { type: 'get', key } });
+async function configure<Name extends keyof WorkerSettings>(
+  shown: Entry,
+  name: Name,
+  setting: WorkerSettings[Name],
+): Promise<string> {
+  const { key } = shown;
+  const txnOn = ({ value, version, lease }: Entry): Txn => ({
+    if: unchangedSince(version, key),
+    then: [{ type: 'set', key, lease, value: { ...Object(value), [name]: setting, isRequest: true } }],
+  });
+  // The worker writes its key again when it adopts a request.
+  await ifUnchanged(txnOn(shown), async () => {
+    const { value: entry } = await query<Entry | null>({ type: 'get', key });
     if (entry === null) return 'That worker has stopped. Nothing was changed.';
-    const json = JSON.stringify({ ...Object(entry.value), ...settings, isRequest: true });
-    if (await compareAndSet({ ...entry, key }, { json })) return 'The change was requested. Running jobs go on.';
-  }
+    if (Object(entry.value)[name] === Object(shown.value)[name]) return txnOn(entry);
+    return 'That setting of the worker has changed since it was shown. Nothing was written. Look at it again.';
+  });
+  return 'The change was requested. Running jobs go on.';
 }
 
 export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
   const changes = useChanges();
   const [afters, setAfters] = useState<readonly string[]>([]);
-  const [edited, setEdited] = useState<{ readonly key: string; readonly concurrency: number } | null>(null);
+  const [edited, setEdited] = useState<Entry | null>(null);
   const prefix = `${prefixOf(queue)}workers/`;
   const polled = useQuery<Page>({ type: 'range', prefix, after: afters.at(-1), limit: 25 });
-  const row = ({ key, value }: Entry): VNode => {
+  const row = (entry: Entry): VNode => {
+    const { key, value } = entry;
     const { process, paused, concurrency } = Object(value);
     const id = key.slice(prefix.length);
     return (
@@ -43,9 +57,9 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
             label: paused ? 'Resume' : 'Pause',
             subject: `worker ${id}`,
             writes: { key },
-            run: () => configure(key, { paused: !paused }),
+            run: () => configure(entry, 'paused', !paused),
           })}
-          <FormButton queue={queue} onClick={() => setEdited({ key, concurrency })}>
+          <FormButton queue={queue} onClick={() => setEdited(entry)}>
             Set concurrency
           </FormButton>
         </td>
@@ -62,7 +76,7 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
       >
         {(polled.value?.entries ?? []).map(row)}
       </Table>
-      <Pager afters={afters} next={polled.value?.next} onChange={setAfters} />
+      <Pager afters={afters} next={polled.value?.next} rows={polled.value?.entries.length} onChange={setAfters} />
       {edited && (
         <FormDialog
           title={`Worker ${edited.key.slice(prefix.length)}`}
@@ -74,10 +88,10 @@ export function Workers({ queue }: { readonly queue: QueueRef }): VNode {
               type: 'number',
               min: 1,
               required: true,
-              initial: edited.concurrency,
+              initial: Object(edited.value).concurrency,
             },
           }}
-          run={({ count }) => configure(edited.key, { concurrency: Number(count) })}
+          run={({ count }) => configure(edited, 'concurrency', Number(count))}
           onClose={() => setEdited(null)}
         />
       )}

@@ -2,6 +2,7 @@ import type { MemberView } from '@raft/admin-http';
 import type { MemberLog } from '@raft/admin-http/internal';
 import type { VNode } from 'preact';
 import { get } from '../api.js';
+import { useWarning } from '../context.js';
 import { bytes, counted, number, time, unknown } from '../format.js';
 import { Badge, Card, Table } from '../parts.js';
 import { ifEmpty, usePoll } from '../use-poll.js';
@@ -28,6 +29,7 @@ interface LogTailProps {
 
 export function LogTail({ id, stats }: LogTailProps): VNode {
   const polled = usePoll(() => get<MemberLog | null>(`cluster/log/${encodeURIComponent(id)}`), 2_000, id);
+  useWarning(polled);
   const { value } = polled;
   const { entries, commitIndex, snapshotIndex } = value ?? { ...stats, entries: [] };
   const snapshot = snapshotIndex === 0 ? 'no snapshot' : `snapshot at ${number(snapshotIndex)}`;

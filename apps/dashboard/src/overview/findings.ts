@@ -1,8 +1,8 @@
 import { errorLine, recipeName } from '@raft/kv/internal';
-import { post } from '../api.js';
-import type { Entry, Page } from '../data/map.js';
+import { query, timeouts } from '../api.js';
+import type { Entry, Page, Read } from '../data/map.js';
 import { counted, duration, number } from '../format.js';
-import { allQueues, type ListedQueue, type Read } from '../jobs/all-queues.js';
+import { allQueues, type ListedQueue } from '../jobs/all-queues.js';
 import {
   fieldsOf,
   isPaused,
@@ -41,8 +41,7 @@ const leastWaitMs = 5_000;
 const sample = { queues: 20, jobs: 20 };
 
 /** The node's own state is recent enough, and reading it costs the leader nothing. */
-const read: Read = async (query) =>
-  (await post<{ value: never }>('read', { query, consistency: 'local' }, AbortSignal.timeout(4_000))).value;
+const read: Read = async (asked) => (await query<never>(asked, 'local', timeouts.poll)).value;
 
 async function cronKeys(): Promise<Entry[]> {
   const entries: Entry[] = [];
@@ -56,8 +55,8 @@ async function cronKeys(): Promise<Entry[]> {
 
 const shortError = (error: string): string => errorLine(error).slice(0, 120);
 
-async function jobsOf({ queue }: ListedQueue, query: object): Promise<readonly Job[]> {
-  return (await read<{ jobs: readonly Job[] }>({ type: 'queue', ...queue, ...query })).jobs;
+async function jobsOf({ queue }: ListedQueue, asked: object): Promise<readonly Job[]> {
+  return (await read<{ jobs: readonly Job[] }>({ type: 'queue', ...queue, ...asked })).jobs;
 }
 
 /** Lets the reader tell a queue that makes progress from one that is stuck. */
@@ -111,7 +110,8 @@ export async function loadFindings(): Promise<Finding[]> {
   const unattended = queues
     .filter(({ status }) => !status.paused && status.active + status.idleWorkers === 0)
     .filter(({ status }) => status.oldestAgeMs >= leastWaitMs)
-    .map(({ queue, status: { waiting, oldestAgeMs } }) => ({
+    .map(({ queue, status: { waiting, oldestAgeMs, pausedWorkers = 0 } }) => ({
+      hasWorkers: pausedWorkers > 0,
       name: nameOf(queue),
       href: queueLink(queue),
       detail: `${counted(waiting, 'job')}, waiting for ${duration(oldestAgeMs)}`,
@@ -136,7 +136,12 @@ export async function loadFindings(): Promise<Finding[]> {
   });
   const [retries, backlogs] = await Promise.all([retriesIn(queues), backlogsIn(queues)]);
   return [
-    { title: 'No worker', href: '#/queues', cases: worstFirst(unattended) },
+    { title: 'No worker', href: '#/queues', cases: worstFirst(unattended.filter((one) => !one.hasWorkers)) },
+    {
+      title: 'All workers are paused',
+      href: '#/queues',
+      cases: worstFirst(unattended.filter((one) => one.hasWorkers)),
+    },
     { title: 'Dead letters', href: '#/queues', cases: worstFirst(dead) },
     { title: 'Overdue schedules', href: '#/schedules', cases: worstFirst(overdue) },
     { title: 'Last run failed', href: '#/schedules', cases: failed },

@@ -6,7 +6,7 @@ import { slowWriteMs, writeLatencyOf } from '../../../../packages/admin-http/src
 import { ActionBar } from '../actions/bar.js';
 import { clusterActions } from '../actions/catalog.js';
 import { get } from '../api.js';
-import { useConsole } from '../context.js';
+import { useConsole, useWarning } from '../context.js';
 import { duration, number, time, unknown } from '../format.js';
 import { Badge, Card, Figures, Prose } from '../parts.js';
 import { ifEmpty, usePoll } from '../use-poll.js';
@@ -23,6 +23,7 @@ export function Overview(): VNode {
   const { leader, term, voters, availableVoters, quorumSize, hasQuorum, members } = view;
   const revision = `${leader} ${term} ${view.configurationIndex}`;
   const polled = usePoll(() => get<ClusterHistory>('cluster/history'), 2_500, '', revision);
+  useWarning(polled);
   const history = polled.value;
   const commits = members.map(({ report }) => report?.stats.commitIndex ?? 0);
   const figures = {

@@ -52,6 +52,16 @@ export function operate(page: Page) {
       });
     },
 
+    /** The next write takes effect, and its response is lost. */
+    loseResponse: () => page.route('**/apply', (route) => route.fetch().then(() => route.abort()), { times: 1 }),
+
+    /** Whether all of an element is inside the window. */
+    isInWindow: (target: Locator) =>
+      target.evaluate((element) => {
+        const { top, bottom } = element.getBoundingClientRect();
+        return top >= 0 && bottom <= innerHeight;
+      }),
+
     /** Holds back the answers to the page's writes, which take effect at once, until `release`. */
     async slowLink() {
       let release: () => void;
