@@ -64,6 +64,9 @@ async function rejectionIn(response: Response): Promise<Error> {
   return new Rejection(response.status, code, indeterminate ? `${detail}. It may have taken effect` : detail, details);
 }
 
+/** The status would not tell: an overloaded node responds with 429 too. */
+const tokenCodes: readonly string[] = ['RAFT_UNAUTHENTICATED', 'RAFT_RATE_LIMITED'];
+
 /** Sends a request to the node that served this page. The routes are relative to the page. */
 async function request(path: string, init: RequestInit): Promise<Response> {
   const token = currentToken();
@@ -73,7 +76,7 @@ async function request(path: string, init: RequestInit): Promise<Response> {
   const error = await rejectionIn(response);
   // `access` is where a token is tried. Every other route gets only one that was accepted before.
   const wasAccepted = token !== null && token === currentToken() && path !== 'access';
-  if (wasAccepted && error instanceof Rejection && [401, 429].includes(error.status)) withdrawToken(error);
+  if (wasAccepted && error instanceof Rejection && tokenCodes.includes(error.code)) withdrawToken(error);
   throw error;
 }
 

@@ -1,5 +1,6 @@
 /** What the user sees when a request fails, gets no response, or has a token that is no longer valid. */
 import { cron, queue } from '@raft/coordination';
+import { KvClient } from '@raft/kv';
 import { bytePrefixRange, changeAccess, newUserToken } from '@raft/kv/access';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -98,6 +99,24 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('requests in Chr
     await press('Take snapshot');
     await press('Confirm');
     await sees("Failed: there is no key '`a`': run “raft kv ls”.");
+  });
+
+  it('an overloaded node does not sign a valid token out', async () => {
+    const node = newMember();
+    await node.start();
+    await queue(new KvClient(node), 'mails').push(1);
+    const tokens = [{ name: 'ada', role: 'admin', token: 'valid' }];
+    const server = await serve(node, { access: accessControl({ authenticator: tokenAuthenticator({ tokens }) }) });
+    const { page, fill, press, sees } = await openAt(server, 'queues');
+    await fill('Token', 'valid');
+    await press('Sign in');
+    const json = { code: 'RAFT_OVERLOADED', detail: 'too much is queued', retryable: true, indeterminate: false };
+    const overloaded = { status: 429, contentType: 'application/problem+json', json };
+    await page.route('**/apply', (route) => route.fulfill(overloaded), { times: 1 });
+    await press('Pause queue mails');
+    expect(await page.getByText('too much is queued').textContent()).toMatch(/^Pause queue mails\. Failed/);
+    await press('Pause queue mails');
+    await sees('mails is paused.');
   });
 
   /** Withdraws a token that two tabs use. Returns the tabs, and the statuses of their rejected requests. */
