@@ -29,21 +29,24 @@ export interface Actions {
 export const doubleClickMs = 750;
 const noticeMs = 8_000;
 
+/** A state that becomes null again `ms` after it was set. */
+function useBrief<T extends object>(ms: number): readonly [T | null, (value: T) => void] {
+  const [value, setValue] = useState<T | null>(null);
+  useEffect(() => {
+    // An effect is cleaned up only after the next paint, so its timer may end when there is a newer value.
+    const timer = setTimeout(() => setValue((last) => (last === value ? null : last)), ms);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return [value, setValue];
+}
+
 export function useActions(): Actions & { readonly notices: VNode } {
   const [revision, setRevision] = useState(0);
   const [reloads, setReloads] = useState(0);
-  const [beginning, setBeginning] = useState<object | null>(null);
-  const [result, setResult] = useState<Notice | null>(null);
+  const [beginning, setBeginning] = useBrief<object>(doubleClickMs);
+  const [result, setResult] = useBrief<Notice>(noticeMs);
   const [failures, setFailures] = useState<readonly Notice[]>([]);
   const [unread, setUnread] = useState<readonly { readonly cause: string }[]>([]);
-  useEffect(() => {
-    const timer = setTimeout(() => setBeginning(null), doubleClickMs);
-    return () => clearTimeout(timer);
-  }, [beginning]);
-  useEffect(() => {
-    const timer = setTimeout(() => setResult(null), noticeMs);
-    return () => clearTimeout(timer);
-  }, [result]);
   return {
     revision,
     hasJustBegun: beginning !== null,

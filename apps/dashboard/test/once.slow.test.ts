@@ -32,6 +32,22 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('actions in Chro
       expect(await queue(kv, 'mails').status()).toMatchObject({ paused: true });
     });
 
+    it('is still ignored if an older timer of the page ends right after the first click', async () => {
+      const { button, page } = await open('queues', (kv) => queue(kv, 'mails').push(1));
+      // The timers of the double click's length end only at a click, and only those that were set before it.
+      await page.addInitScript(() => {
+        const held = [];
+        const { setTimeout: original } = window;
+        window.setTimeout = (run, ms) => (ms === 750 ? void held.push(run) : original(run, ms));
+        document.addEventListener('click', () => held.splice(0).map((run) => run()));
+      });
+      await page.reload();
+      await button('Pause queue mails').click();
+      await button('Resume queue mails').waitFor();
+      await page.waitForTimeout(1_000);
+      expect(await button('Resume queue mails').getAttribute('aria-disabled')).toBe('true');
+    });
+
     it.each([1, 3])('on "Retry" retries one of %i jobs, and says so', async (count) => {
       const { kv, button, clickTwice, notice, page } = await open('queues/mails/dead/');
       const mails = await withDeadJobs(kv, count);
