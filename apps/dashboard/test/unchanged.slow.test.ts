@@ -62,6 +62,22 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('conflicts in Ch
       expect(await mails.counts()).toMatchObject({ waiting: 10, active: 1 });
     });
 
+    it('waiting jobs is not outrun by a worker', async () => {
+      const { kv, page, press, notice } = await open('queues/mails', (kv) => queue(kv, 'mails').pushMany(range(450)));
+      const mails = queue(kv, 'mails', { ackWithinMs: 600_000 });
+      await press('Remove all waiting jobs');
+      // The worker takes a job before each write of the page.
+      await page.route('**/apply', async (route) => {
+        if ((await mails.counts()).waiting > 0) await mails.take();
+        await route.continue();
+      });
+      await press('Confirm');
+      await notice.waitFor({ timeout: 90_000 });
+      const { waiting, active } = await mails.counts();
+      expect(waiting).toBe(0);
+      expect(active).toBeLessThan(50);
+    });
+
     const makers = {
       delayed: (kv, count) => queue(kv, 'mails').pushMany(range(count), { delayMs: 3_600_000 }),
       dead: withDeadJobs,
@@ -129,6 +145,20 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('conflicts in Ch
     await press('Confirm');
     await sees('has moved on meanwhile. Nothing was changed.');
     expect(await queue(kv, 'mails').counts()).toMatchObject({ waiting: 1 });
+  });
+
+  it.each([
+    ['has become due', (mails) => mails.retry('one'), 'Job one was cancelled.', 0],
+    ['is another with its id', (mails) => mails.cancel('one').then(() => mails.push(2, { id: 'one' })), 'moved on', 1],
+  ])('"Cancel" of a delayed job that %s', async (_, change, outcome, waiting) => {
+    const { kv, press, sees } = await open('queues/mails/delayed', (kv) =>
+      queue(kv, 'mails').push(1, { id: 'one', delayMs: 3_600_000 }),
+    );
+    await press('Cancel job one');
+    await change(queue(kv, 'mails'));
+    await press('Confirm');
+    await sees(outcome);
+    expect(await queue(kv, 'mails').counts()).toMatchObject({ waiting, delayed: 0 });
   });
 
   it('a retention conflicts with a change of the same rule, and not of the other', async () => {

@@ -45,15 +45,15 @@ export async function ifUnchanged<R>(first: Txn, changed: string | (() => Promis
 /** The keys of one request. Few enough that other writes do not wait long, and that each can have four conditions. */
 const keysPerPart = 200;
 
-/** The keys under a prefix, without their values. It ends at the key that is the last at the start. */
-export async function* partsUnder(prefix: string): AsyncGenerator<readonly Entry[]> {
+/** The keys under a prefix, without their values. It ends at the key that is the last in its order at the start. */
+export async function* partsUnder(prefix: string, reverse = false): AsyncGenerator<readonly Entry[]> {
   const range = { type: 'range', prefix, values: 'none' };
-  const [last] = (await query<Page>({ ...range, reverse: true, limit: 1 })).value.entries;
+  const [last] = (await query<Page>({ ...range, reverse: !reverse, limit: 1 })).value.entries;
   if (last === undefined) return;
   for (let after: string | null | undefined; after !== null;) {
-    const page: Page = (await query<Page>({ ...range, after, limit: keysPerPart })).value;
+    const page: Page = (await query<Page>({ ...range, reverse, after, limit: keysPerPart })).value;
     yield page.entries;
-    after = page.entries.some(({ key }) => key >= last.key) ? null : page.next;
+    after = page.entries.some(({ key }) => (reverse ? key <= last.key : key >= last.key)) ? null : page.next;
   }
 }
 

@@ -18,17 +18,18 @@ export interface ShownJobs {
 const idOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** The keys that hold the values of the jobs in a state. */
-async function* partsOf(prefix: string, state: State): AsyncGenerator<readonly Entry[]> {
-  if (state === 'dead' || state === 'delayed') return yield* partsUnder(`${prefix}${state}/`);
+async function* partsOf(prefix: string, state: State, newestFirst: boolean): AsyncGenerator<readonly Entry[]> {
+  const partsIn = (folder: string): AsyncGenerator<readonly Entry[]> => partsUnder(`${prefix}${folder}/`, newestFirst);
+  if (state === 'dead' || state === 'delayed') return yield* partsIn(state);
   if (state === 'completed') {
-    for await (const part of partsUnder(`${prefix}results/`)) yield part.filter(({ key }) => isRecordName(idOf(key)));
+    for await (const part of partsIn('results')) yield part.filter(({ key }) => isRecordName(idOf(key)));
     return;
   }
-  const claims = (await Array.fromAsync(partsUnder(`${prefix}claims/`))).flat();
+  const claims = (await Array.fromAsync(partsIn('claims'))).flat();
   const active = new Set(claims.map(({ key }) => idOf(key)));
   const isInState = ({ key }: Entry): boolean => active.has(idOf(key)) === (state === 'active');
   for (const folder of ['jobs', 'grouped']) {
-    for await (const part of partsUnder(`${prefix}${folder}/`)) yield part.filter(isInState);
+    for await (const part of partsIn(folder)) yield part.filter(isInState);
   }
 }
 
@@ -42,7 +43,9 @@ function actOnShown({ queue, state, shownAt }: ShownJobs, action: 'retry' | 'rem
       ? [{ key: claim, exists: true }, ...notWrittenSince(shownAt, `${prefix}attempts/${id}`)]
       : [];
   };
-  return eachUnchanged(shownAt, partsOf(prefix, state), (key) => ({
+  // Workers and retention take the oldest jobs, so a removal that began there would lose the race for each one.
+  // A retry keeps the order of the jobs.
+  return eachUnchanged(shownAt, partsOf(prefix, state, action === 'remove'), (key) => ({
     if: stillInState(idOf(key)),
     then: [state === 'completed' ? { type: 'delete', key } : stepOf(queue, { action, id: idOf(key) })],
   }));

@@ -1,6 +1,7 @@
 import { isJobId, type KvJobTrace } from '@raft/kv/internal';
 import { query } from '../api.js';
 import type { Change } from '../changes.js';
+import type { Txn } from '../data/txn.js';
 import { ifUnchanged, unchangedSince } from '../data/unchanged.js';
 import { Refusal } from '../refusal.js';
 import { type Job, keysOf, prefixOf, type QueueRef, stepOf } from './requests.js';
@@ -14,7 +15,7 @@ async function keyOf(queue: QueueRef, id: string): Promise<string> {
 }
 
 /** What can be done with a job in its state. An unfinished job is cancelled, and a finished one is removed. */
-export function actionsOf(queue: QueueRef, { id, state, dedupeKey }: Job, shownAt: number): Change[] {
+export function actionsOf(queue: QueueRef, { id, state, dedupeKey, pushedAt }: Job, shownAt: number): Change[] {
   const movedOn = `Job ${id} has moved on meanwhile. Nothing was changed.`;
   const change = (action: keyof typeof outcomes, label: string): Change => ({
     label,
@@ -25,8 +26,18 @@ export function actionsOf(queue: QueueRef, { id, state, dedupeKey }: Job, shownA
       warning: `The job is deleted for good.${action === 'cancel' ? ' If it is running, the signal of its handler aborts.' : ''}`,
     }),
     async run() {
-      const txn = { if: unchangedSince(shownAt, await keyOf(queue, id)), then: [stepOf(queue, { action, id })] };
-      if ((await ifUnchanged<{ ok: boolean }>(txn, movedOn)).ok) return `Job ${id} ${outcomes[action]}.`;
+      const txnAt = async (index: number): Promise<Txn> => ({
+        if: unchangedSince(index, await keyOf(queue, id)),
+        then: [stepOf(queue, { action, id })],
+      });
+      // A failing job is delayed and due again faster than anyone can confirm. A custom id may be another job's by now.
+      const ifStillUnfinished = async (): Promise<string | Txn> => {
+        const { value: job, index } = await query<Job | null>({ type: 'queue', read: 'job', ...queue, id });
+        return job !== null && job.pushedAt === pushedAt && job.state !== 'dead' ? txnAt(index) : movedOn;
+      };
+      const changed = action === 'cancel' ? ifStillUnfinished : movedOn;
+      if ((await ifUnchanged<{ ok: boolean }>(await txnAt(shownAt), changed)).ok)
+        return `Job ${id} ${outcomes[action]}.`;
       const hasTwin = action === 'retry' && state === 'dead' && dedupeKey !== undefined;
       throw new Refusal(
         hasTwin ? `Job ${id} was not retried: another job has its deduplication key ${dedupeKey}.` : movedOn,
