@@ -13,8 +13,16 @@ export interface MemberCommandsParts<C, R> extends NodeContext<C, R> {
  */
 export class MemberCommands<C, R> {
   private nextAt = 0;
+  private version = 1;
 
   constructor(private readonly parts: MemberCommandsParts<C, R>) {}
+
+  /** Call it after each batch of entries. A new cluster then has its members' facts at once, and not only at the next tick. */
+  applied(version: number): void {
+    if (version === this.version) return;
+    this.version = version;
+    this.poll(this.parts.clock.now());
+  }
 
   /**
    * Asks the state machine for such a command, and proposes it. Call it on every tick; it proposes at most one per
