@@ -1,8 +1,17 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isOfLeader } from '../forward.js';
 import type { Middleware } from '../middleware.js';
+import { distrustSender } from '../sender.js';
 import { contextOf, requestOf } from './node-http.js';
 import { send } from './send.js';
+
+interface Incoming {
+  readonly raw: IncomingMessage;
+  /** Only with `trustProxy`. */
+  readonly ips?: readonly string[] | undefined;
+  readonly host?: string;
+  readonly protocol?: string;
+}
 
 interface Reply {
   readonly raw: ServerResponse;
@@ -11,11 +20,12 @@ interface Reply {
 }
 
 /** For Fastify: `app.addHook('onRequest', toFastify(…))`, or as the `onRequest` of a route. */
-export function toFastify(
-  middleware: Middleware,
-): (request: { readonly raw: IncomingMessage }, reply: Reply) => Promise<void> {
-  return async ({ raw }, reply) => {
-    const result = await middleware(requestOf(raw, reply.raw), contextOf(reply.raw));
+export function toFastify(middleware: Middleware): (request: Incoming, reply: Reply) => Promise<void> {
+  return async ({ raw, ips, host, protocol }, reply) => {
+    const request = requestOf(raw, reply.raw);
+    // Fastify does not say whom it trusts, but it shows whether it has believed anything.
+    if (ips && host === raw.headers.host && request.url.startsWith(`${protocol}:`)) distrustSender(request);
+    const result = await middleware(request, contextOf(reply.raw));
     if (result === undefined) return;
     // Fastify keeps the headers of earlier hooks, such as those for CORS, apart from Node's response. The leader has run
     // those hooks too, and its handler may have removed a header since.
