@@ -50,7 +50,7 @@ persistence:
   whenScaled: Retain
 
 # A Secret with the keys cluster-secret, admin-token and metrics-token. Default: the chart generates one.
-# Required with tools that run `helm template`, which would generate new values each time.
+# Required with tools that run `helm template`.
 existingSecret: ""
 
 # HTTPS for the admin API and its clients. false: tokens and data cross the network in plain text.
@@ -64,7 +64,7 @@ tls:
   # A cert-manager issuer that provides ca.crt, such as { name: my-ca, kind: ClusterIssuer }.
   issuerRef: {}
   # Instead of an issuer: a Secret with tls.crt, tls.key and ca.crt, for *.RELEASE-peers.NAMESPACE.svc.
-  # Tools that run `helm template` need one of the two, or they would make a new authority each time.
+  # Tools that run `helm template` need one of the two.
   existingSecret: ""
   # Further names in the certificate, such as that of a load balancer.
   dnsNames: []

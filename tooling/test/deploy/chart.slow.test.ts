@@ -12,7 +12,17 @@ const deploy = fileURLToPath(new URL('../../../deploy', import.meta.url));
 const missing = await whyNoService('helm');
 
 /** The chart's objects by `Kind/name`. A string is given with --set, and an object in a file, where numbers are floats. */
-const render = (...values: (string | object)[]) => renderChart(`${deploy}/helm/raft`, ...values);
+const render = (...values: (string | object)[]) => renderChart(installedChart(), ...values);
+
+/** A copy of the chart that believes it can read an empty cluster, as in `helm install`. */
+function installedChart() {
+  const chart = mkdtempSync(join(tmpdir(), 'raft-chart-'));
+  onTestFinished(() => rmSync(chart, { recursive: true }));
+  cpSync(`${deploy}/helm/raft`, chart, { recursive: true });
+  const helpers = join(chart, 'templates/_helpers.tpl');
+  writeFileSync(helpers, readFileSync(helpers, 'utf8').replace('lookup "v1" "Secret" .Release.Namespace ""', 'list 1'));
+  return chart;
+}
 
 async function renderChart(chart: string, ...values: (string | object)[]) {
   const sets = ['image.repository=example', ...values].map((value) =>
@@ -81,6 +91,23 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     expect(objects['ServiceMonitor/orders'].spec.endpoints[0].scheme).toBe('https');
   });
 
+  it.each([
+    [[], 'existingSecret, and tls.existingSecret or tls.issuerRef'],
+    [['adminTls=false'], 'existingSecret'],
+    [['tls.issuerRef.name=ca'], 'existingSecret'],
+    [['existingSecret=own'], 'tls.existingSecret or tls.issuerRef'],
+  ])('refuses to generate a secret that it cannot look up, with %j', async (values, needed) => {
+    await expect(renderChart(`${deploy}/helm/raft`, ...values)).rejects.toThrow(`Set ${needed}, or use`);
+  });
+
+  it.each(['adminTls=false', 'tls.issuerRef.name=ca', 'tls.existingSecret=own'])(
+    'renders the same each time without a cluster, with its own Secret and %s',
+    async (value) => {
+      const once = () => renderChart(`${deploy}/helm/raft`, 'existingSecret=own', value);
+      expect(await once()).toEqual(await once());
+    },
+  );
+
   it('serves plain HTTP only when it is told to', async () => {
     const objects = await render('adminTls=false');
     expect((await loaded(configIn(objects), pod)).admin_api.tls.cert_file).toBe(undefined);
@@ -105,9 +132,7 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     ['with a limit of their own', sized('1Gi', '1Gi'), sized('1Gi', '2Gi'), '2Gi'],
     ['that it cannot see', undefined, sized('512Mi'), undefined],
   ])('adds no memory limit, which would lower the quota, to pods %s', async (_, running, resources, limit) => {
-    const chart = mkdtempSync(join(tmpdir(), 'raft-chart-'));
-    onTestFinished(() => rmSync(chart, { recursive: true }));
-    cpSync(`${deploy}/helm/raft`, chart, { recursive: true });
+    const chart = installedChart();
     // `helm template` looks nothing up, so a literal stands in for the running StatefulSet.
     const live = running
       ? { spec: { template: { spec: { containers: [{ name: 'node', resources: running }] } } } }

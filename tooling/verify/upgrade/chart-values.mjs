@@ -8,10 +8,13 @@ import { install } from '../../services/install.mjs';
 
 const chart = 'deploy/helm/raft';
 
+/** Without a cluster, the chart makes none. */
+const secrets = ['--set=existingSecret=own', '--set=tls.existingSecret=own'];
+
 /** @param {string} checkout @param {string[]} flags */
 async function statefulSetOf(checkout, flags) {
   const args = ['template', 'raft', join(checkout, chart), '--kubeconfig=/dev/null', '--set=image.repository=raft'];
-  const objects = parseAllDocuments(await runProgram('helm', [...args, ...flags])).map((one) => one.toJS());
+  const objects = parseAllDocuments(await runProgram('helm', [...args, ...secrets, ...flags])).map((one) => one.toJS());
   return objects.find(({ kind }) => kind === 'StatefulSet').spec;
 }
 

@@ -93,3 +93,16 @@ httpGet:
   path: {{ include "raft.adminPath" $root }}/{{ index . 1 }}
   scheme: {{ ternary "HTTP" "HTTPS" (empty (include "raft.hasTls" $root)) }}
 {{- end }}
+
+{{/*
+Refuses a render that would generate a secret, but cannot find the one that it generated before. With a cluster, even an empty
+list is an object.
+*/}}
+{{- define "raft.needsLookup" -}}
+{{- if not (lookup "v1" "Secret" .Release.Namespace "") -}}
+{{- $needed := list -}}
+{{- if not .Values.existingSecret }}{{ $needed = append $needed "existingSecret" }}{{ end -}}
+{{- if include "raft.hasOwnAuthority" . }}{{ $needed = append $needed "tls.existingSecret or tls.issuerRef" }}{{ end -}}
+{{- fail (printf "this render cannot read the cluster, as with helm template or Argo CD, so it would replace the secrets each time, and new pods could not join the others. Set %s, or use --dry-run=server: see docs/guides/kubernetes.md#argo-cd" (join ", and " $needed)) -}}
+{{- end -}}
+{{- end }}

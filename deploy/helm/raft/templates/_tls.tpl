@@ -17,3 +17,8 @@ yes
 {{- define "raft.tlsSecret" -}}
 {{ .Values.tls.existingSecret | default (print .Release.Name "-tls") }}
 {{- end }}
+
+{{/* Not empty if the chart makes the authority and the certificate. */}}
+{{- define "raft.hasOwnAuthority" -}}
+{{- if and (include "raft.hasTls" .) (not .Values.tls.existingSecret) (not (.Values.tls.issuerRef).name) }}yes{{ end -}}
+{{- end }}

@@ -1,5 +1,6 @@
-{{- if and (include "raft.hasTls" .) (not .Values.tls.existingSecret) (not (.Values.tls.issuerRef).name) }}
+{{- if include "raft.hasOwnAuthority" . }}
 {{- if .Values.tls.issuerRef }}{{ fail "tls.issuerRef needs a name" }}{{ end }}
+{{- include "raft.needsLookup" . }}
 {{- $days := 3650 }}
 {{- $kept := lookup "v1" "Secret" .Release.Namespace (print .Release.Name "-ca") | dig "data" dict }}
 {{- $ca := dict }}

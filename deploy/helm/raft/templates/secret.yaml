@@ -1,4 +1,5 @@
 {{- if not .Values.existingSecret }}
+{{- include "raft.needsLookup" . }}
 {{- $live := lookup "v1" "Secret" .Release.Namespace .Release.Name }}
 apiVersion: v1
 kind: Secret
