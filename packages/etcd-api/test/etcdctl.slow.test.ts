@@ -66,7 +66,7 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
     await eventually(() => expect(second.stdout).toContain(prefix));
   });
 
-  it('keeps watching and renewing when Auth is enabled, and when its password changes', async () => {
+  it('keeps watching and renewing when Auth is enabled, and only renewing when its password changes', async () => {
     const { url, kv } = await loneMember();
     await addUsers(url);
     await post(url, 'lease/grant', { ID: 1, TTL: 9 });
@@ -83,7 +83,11 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
     await post(url, 'auth/enable');
     await expectBothToWork('enabled');
     await post(url, 'auth/user/changepw', { name: 'app', password: 'new' }, await loggedIn(url, 'root'));
-    await expectBothToWork('changed');
+    const before = renewal.stdout.length;
+    await kv.set('app/config', 'changed');
+    await eventually(() => expect(watch.stderr).toContain('canceled'));
+    await eventually(() => expect(renewal.stdout.slice(before), renewal.stderr).toContain('keepalived'));
+    expect(watch.stdout).not.toContain('changed');
   });
 
   it('lists the members, and reports their status and health', async () => {

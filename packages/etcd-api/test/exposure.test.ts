@@ -22,15 +22,14 @@ it('allowUnauthenticated allows any host name', async () => {
   expect((await get(open.members[0].url, '/version', foreign)).status).toBe(200);
 });
 
-it('a prefix is granted only if it ends in a separator', async () => {
+it('any range is granted, as in etcd, also a prefix without a separator', async () => {
   await post(url, 'auth/role/add', { name: 'team' });
   const grant = (key, end) =>
     post(url, 'auth/role/grant', { name: 'team', perm: { key: bytes(key), range_end: bytes(end) } });
-  expect(await grant('team-a', 'team-b')).toMatchObject({
-    status: 400,
-    body: { message: expect.stringContaining('separator') },
-  });
-  expect([(await grant('team-a/', 'team-a0')).status, (await grant('team-a', '')).status]).toEqual([200, 200]);
+  for (const range of ['f g', 'team-a team-b', 'team-a/ team-a0', 'team-a ']) {
+    expect((await grant(...range.split(' '))).status, range).toBe(200);
+  }
+  expect((await post(url, 'auth/role/get', { role: 'team' })).body.perm).toHaveLength(4);
 });
 
 it('beyond loopback, a short password can neither be set nor used', async () => {

@@ -4,6 +4,7 @@
  */
 
 export { isMap, readEtcd, writeEtcd } from '../client/etcd.js';
+export { changeEtcdAccess } from '../client/users.js';
 export type { WireEntry, WireValue } from '../protocol.js';
 export { byteKey } from '../store/byte-keys.js';
 export { WatchIndex, type WatchScope } from '../watch/watch-index.js';

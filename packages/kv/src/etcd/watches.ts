@@ -39,9 +39,7 @@ export class EtcdWatches implements EtcdWatchSource {
 
   open(keys: EtcdKeys, from: number, needsPrevious: boolean, notify: () => void): EtcdCursor {
     const options = { scope: storedScopeOf(keys), scale: 'number', from, needsPrevious, notify } as const;
-    // As in etcd, an open watch outlasts a change of its user's password. `denial` checks the login of a new one.
-    const principal = this.#principal?.login === undefined ? this.#principal : { user: this.#principal.user };
-    const cursor = this.#watches.open(options, keysOf(keys), principal);
+    const cursor = this.#watches.open(options, keysOf(keys), this.#principal);
     return {
       get isCurrent() {
         return cursor.isCurrent;

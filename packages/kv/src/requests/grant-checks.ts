@@ -1,6 +1,7 @@
 import { bytePrefixRange } from '../access/ranges.js';
 import { isRequestAs } from '../access/requests.js';
 import { separatorProblem } from '../access/separators.js';
+import { explicitRanges } from '../access/types.js';
 import { isObject } from '../checks/fields.js';
 import { withoutPayload } from './command-checks.js';
 
@@ -10,7 +11,7 @@ import { withoutPayload } from './command-checks.js';
  */
 export function checkGrants(given: unknown): void {
   const command = isRequestAs(given) ? given.request : given;
-  if (!isObject(command) || command.type !== 'access') return;
+  if (!isObject(command) || command.type !== 'access' || explicitRanges in command) return;
   const { changes } = Object(withoutPayload(command));
   for (const change of Array.isArray(changes) ? changes : []) {
     const { op, start, end } = Object(change);
