@@ -84,9 +84,14 @@ export function shown(pairs: readonly KeyValue[]): string[] {
   return pairs.map(({ key, value }) => `${Buffer.from(key)}=${Buffer.from(value)}`);
 }
 
-/** Everything in the store, as texts. */
+/** More than any case expects of `contents`. The diff of a much longer list can take gigabytes. */
+const maxContents = 100;
+
+/** The keys and values of the store as texts, and only the number of those beyond `maxContents`. */
 export async function contents(store: Storage): Promise<string[]> {
-  return shown(await store.getRange(...everything));
+  const pairs = await store.getRange(...everything);
+  const rest = pairs.length > maxContents ? [`and ${pairs.length - maxContents} more`] : [];
+  return [...shown(pairs.slice(0, maxContents)), ...rest];
 }
 
 /** Compares bytes without printing megabytes on a mismatch. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { BatchOp, Storage } from '@raft/core';
+import { assertSameList } from '../kit/same-list.js';
 import { bytes, hex, numbered, set } from './fixture.js';
 
 /** The number of live batches: batch `n` removes the records of batch `n - window`. */
@@ -41,7 +42,7 @@ export async function assertCompleteBatches(store: Storage): Promise<number> {
     for (let row = 0; row < rowsOf(n); row++) expected.push([recordKey(n, row), recordValue(n, row)]);
   }
   const keys = present.map(({ key }) => hex(key));
-  assert.deepEqual(
+  assertSameList(
     keys,
     expected.map(([key]) => hex(key)),
     `part of a batch near ${head} is missing or left over`,

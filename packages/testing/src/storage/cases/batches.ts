@@ -105,7 +105,7 @@ export function batchCases(test: DefineCase): void {
   test('a long batch whose last step is invalid is rejected entirely', async ({ store }) => {
     const ops = Array.from({ length: 10_000 }, (_, n) => set(numbered('n', n)));
     await refusal(store.batch([...ops, set(new Uint8Array(0))]));
-    const { length } = await contents(store);
+    const { length } = await store.getRange(numbered('n', 0), numbered('n', 10_000));
     assert.ok(length === 0, `a batch must be atomic at any size, but ${length} of its steps took effect`);
   });
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { laneOf } from '@raft/base/helpers';
+import { assertSameList } from '../../kit/same-list.js';
 import { assertCarries } from '../arrival.js';
 import { messageVariants } from '../message-variants.js';
 import { heartbeat, plain, sampleMessages, snapshotChunk } from '../messages.js';
@@ -70,7 +71,7 @@ export const deliveryCases: readonly Case[] = [
       for (let round = 0; round < count; round++) a.transport.send('b', heartbeat(round));
       const received = await b.receives(count);
       const rounds = received.map(({ message }) => (message.type === 'heartbeatRequest' ? message.round : -1));
-      assert.deepEqual(rounds, [...Array(count).keys()]);
+      assertSameList(rounds, [...Array(count).keys()], 'the order of the messages');
     },
   },
   {
