@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { EntryBlock, EntryType } from '@raft/core';
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
+import { protoFile } from '../src/grpc/proto-file.js';
 import {
   decodeHandshake,
   decodeHandshakeReply,
@@ -10,7 +11,6 @@ import {
 } from '../src/handshake/codec.js';
 import { decodeMessage, encodeMessage } from '../src/index.js';
 import { codecs } from '../src/messages/codecs.js';
-import { protoFile } from '../src/proto-file.js';
 
 const proto = readFileSync(protoFile, 'utf8');
 const root = protobuf.parse(proto).root.resolveAll();

@@ -16,12 +16,16 @@ import { runLoaders } from './loaders.mjs';
 import { printedLines, printedProgram, tarballLine } from './manual.mjs';
 import { Project } from './project.mjs';
 import { runAllOfReadme, runQuickStart } from './quick-start.mjs';
+import { checkRunTimeFiles } from './run-time-files.mjs';
 import { runServer } from './server.mjs';
 import { runTestingExamples } from './test-runners.mjs';
 import { checkImportsAndTypes, entryPoints } from './types.mjs';
 
 /** @typedef {'npm' | 'pnpm'} Manager */
 /** @typedef {{ site: import('./site.mjs').OpenSite, manager: Manager }} Route */
+
+/** What a project with every package needs beside them. */
+const others = '@types/node@26 @grpc/reflection @grpc/proto-loader';
 
 /** @param {Manager} manager */
 const add = (manager) => (manager === 'npm' ? 'npm install' : 'pnpm add');
@@ -118,7 +122,7 @@ export async function loaders(route) {
  */
 export async function allTarballs(route) {
   const built = projectWithTarballs(route, 'built');
-  await built.run(`${tarballLine('all', route.manager)}${add(route.manager)} @types/node@26`);
+  await built.run(`${tarballLine('all', route.manager)}${add(route.manager)} ${others}`);
   rmSync(join(built.folder, 'node_modules'), { recursive: true });
   const project = new Project(route.site, `deployed-${route.manager}`);
   cpSync(built.folder, project.folder, { recursive: true });
@@ -144,7 +148,7 @@ export async function gitUrl({ site, manager }, name = `git-${manager}`) {
   const project = new Project(site, name);
   project.scope = 'raft';
   // First: a later installation might build the repository again.
-  await project.run(`${add(manager)} @types/node@26`);
+  await project.run(`${add(manager)} ${others}`);
   await project.run(printedLines(`git ${manager}`).replaceAll('/path/to/repo', site.repository));
   await checkEverything(project, manager);
 }
@@ -211,6 +215,7 @@ async function checkEverything(project, manager) {
   if (drivers.length > 0) throw new Error(`${drivers.join(' and ')} came without being asked for`);
   await runGettingStarted(project);
   await runAllOfReadme(project);
+  await checkRunTimeFiles(project);
   project.writeProgram('types.mts', programText('types.mts'));
   await checkImportsAndTypes(project, [...packages.values()].flatMap(entryPoints), ['types.mts', 'node.mts']);
   // pnpm does not put the external native modules where a bundle finds them, unless they are installed by name.

@@ -3,5 +3,5 @@
  * @module
  */
 
-export { protoFile } from '../proto-file.js';
 export { GrpcReader, grpcContentType, grpcPrefixBytes, writeGrpcPrefix } from './framing.js';
+export { protoFile } from './proto-file.js';

@@ -1,3 +1,0 @@
-/** The location of raft.proto, for gRPC reflection and for clients in other languages. */
-// A CommonJS bundle has no `import.meta.url`, and must load all the same.
-export const protoFile: URL = new URL('../raft.proto', import.meta.url ?? 'file:///');
