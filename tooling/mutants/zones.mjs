@@ -43,8 +43,8 @@ export const zones = [
   },
   {
     name: "a step of a peer's wall clock counts as uptime",
-    file: 'node/monitoring/peer-monitor.ts',
-    find: 'peer.introduction?.startedAt !== introduction.startedAt',
+    file: 'node/peers/handlers/introductions.ts',
+    find: 'link.introduction?.startedAt !== introduction.startedAt',
     replace: 'true',
     test: votes,
   },
@@ -99,8 +99,8 @@ export const zones = [
   },
   {
     name: 'a member that was silent counts as settled',
-    file: 'node/monitoring/peer-monitor.ts',
-    find: 'peer.brokenAt = now;',
+    file: 'node/peers/handlers/introductions.ts',
+    find: 'link.brokenAt = now;',
     replace: 'void 0;',
     test: votes,
   },

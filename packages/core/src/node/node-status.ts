@@ -255,7 +255,7 @@ export abstract class ReportingNode {
     const changes = this.parts.live.change(partial);
     this.parts.lifecycle.live?.retime();
     if (('limitApplyBacklog' in changes || 'yieldLeadership' in changes) && this.state === 'running') {
-      this.parts.lifecycle.live?.nodeMonitor.peers.introduceAgain();
+      this.parts.lifecycle.live?.peers.introduceAgain();
     }
     this.parts.monitor.reschedule();
     return changes;

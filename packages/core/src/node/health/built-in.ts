@@ -18,7 +18,7 @@ import { zonesCheck } from './checks/zones.js';
 import type { BuiltInProbe } from './run-probe.js';
 
 export interface BuiltInChecksParts
-  extends ContextWith<'applied' | 'machineCalls' | 'proposalMetrics'>,
+  extends ContextWith<'applied' | 'machineCalls' | 'proposalMetrics' | 'peers'>,
     QuorumCheckParts,
     DiskSpaceCheckParts {
   readonly snapshots: DiskSpaceCheckParts['snapshots'] & SnapshotsFindingParts['snapshots'];
@@ -38,7 +38,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     zones: zonesCheck(parts, nodeMonitor.memberFacts, nodeMonitor.crowding),
     'state-hashes': () => parts.differingMembers.finding(),
     storage: storageCheck(parts, nodeMonitor.recentSyncs, nodeMonitor.syncStalls.lost),
-    transport: transportCheck(parts, nodeMonitor.peers),
+    transport: transportCheck(parts),
     'replication-lag': replicationLagCheck({
       clusterInfo,
       applyLagMs: () => nodeMonitor.commitTimes.since(applied.current, clock.now()),
@@ -49,7 +49,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     overload: () => overloadFinding(parts),
     'disk-space': diskSpaceCheck(parts),
     'event-loop': eventLoopCheck(parts, () => nodeMonitor.loopDelay.percentile(0.99), machineCalls.slow),
-    clock: clockCheck(parts, nodeMonitor.peers),
+    clock: clockCheck(parts),
     memory: memoryCheck(parts, nodeMonitor.memory),
     quota: () => nodeMonitor.quota.finding(),
     certificates: certificatesCheck(parts, parts.tlsListeners),

@@ -11,6 +11,7 @@ import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
 import { waitsForVacancy } from '../membership/changes.js';
+import type { Peers } from '../peers/peers.js';
 import { machinesOf } from './machine-versions.js';
 import type { NodeMonitor } from './monitor.js';
 
@@ -18,6 +19,7 @@ export interface Described extends NodeContext {
   readonly applied: Pick<AppliedIndex, 'current'>;
   readonly driver: Pick<Driver, 'time'>;
   readonly nodeMonitor: NodeMonitor;
+  readonly peers: Pick<Peers, 'linkOf'>;
   readonly capabilities: Capabilities;
   readonly memberCodes: Pick<MemberCodes, 'versionOf'>;
   readonly runner: { readonly version: number };
@@ -74,19 +76,23 @@ function withMachines(
   return { nodes, machines: machinesOf(nodes, known, memberCodes) };
 }
 
-function nodeInfo(member: Member, { replica, nodeMonitor, capabilities, options }: Described, now: number): NodeInfo {
+function nodeInfo(
+  member: Member,
+  { replica, nodeMonitor, peers, capabilities, options }: Described,
+  now: number,
+): NodeInfo {
   const { id } = member;
   const isSelf = id === replica.id;
   const { version, adminUrl, appUrl } = isSelf
     ? nodeMonitor.introduction()
-    : (nodeMonitor.peers.introductionOf(id) ?? unknownPeer);
+    : (peers.linkOf(id).introduction ?? unknownPeer);
   const zone = nodeMonitor.memberFacts.zoneOf(id);
   const progress = replica.leadership?.progress.get(id);
   const matchIndex = isSelf ? replica.writes.durableIndex : (progress?.match ?? null);
   const status = statusOf(replica, id, now);
   // A new leader starts every match index at 0, so it says nothing about the lag of a member that has not responded
   // since.
-  const isUnmeasured = !isSelf && matchIndex === 0 && (status !== 'active' || nodeMonitor.peers.lossOf(id) !== null);
+  const isUnmeasured = !isSelf && matchIndex === 0 && (status !== 'active' || peers.linkOf(id).outage !== null);
   const reached = progress === undefined || isSelf ? matchIndex : reachedBy(progress, replica.log.lastIndex);
   const known = replica.leadership !== null && !isUnmeasured ? reached : null;
   return {

@@ -71,13 +71,13 @@ export class Reports {
   of(id: string, options: MemberReportOptions): Promise<MemberReport> {
     return new Promise((resolve, reject) => {
       const runtime = this.parts.lifecycle.running();
-      const { replica, calls, peerRpc, nodeMonitor } = runtime;
+      const { replica, calls, peerRpc, peers } = runtime;
       const { sections = {}, signal } = options;
       if (id !== replica.id && !replica.others().includes(id)) {
         throw new RaftError('RAFT_NODE_NOT_FOUND', `'${shown(id)}' is not a member`);
       }
-      // Fail at once for an unreachable member. The peer monitor keeps polling it, and notices when it returns.
-      const loss = id === replica.id ? null : nodeMonitor.peers.lossOf(id);
+      // Fail at once for an unreachable member. It is still polled, so its return is noticed.
+      const loss = id === replica.id ? null : peers.linkOf(id).outage;
       if (loss !== null) throw new RaftError('RAFT_CONNECTION_FAILED', `${id} is unreachable: ${loss.reason}`);
       const call = new ReportCall(id, resolve, reject);
       if (!calls.open(call, timeoutOf(options, defaultTimeoutMs), signal)) return;
@@ -99,19 +99,19 @@ export class Reports {
     { isForPeer }: { readonly isForPeer: boolean },
   ): Promise<MemberReport> {
     const { node } = this;
-    const { replica, nodeMonitor } = runtime;
+    const { replica, peers } = runtime;
     const { clock, transport, observers } = this.parts.options;
     const now = clock.now();
     const connections = having(transport, 'stats')?.stats().peers;
     const links = replica.others().map((id) => {
-      const loss = nodeMonitor.peers.lossOf(id);
+      const loss = peers.linkOf(id).outage;
       const {
         reconnects = null,
         queuedBytes = null,
         addressProblem,
       } = connections?.find((peer) => peer.id === id) ?? {};
       const lost = loss && { reason: loss.reason, forMs: now - loss.since };
-      const roundTripMs = nodeMonitor.peers.roundTripOf(id);
+      const roundTripMs = peers.linkOf(id).roundTripMs(now);
       return { id, lost, reconnects, queuedBytes, roundTripMs, ...(addressProblem && { addressProblem }) };
     });
     return {

@@ -208,9 +208,9 @@ it('a report has the round trip of a link that has turned slow, and not that of 
   await after(15_000);
   expect((await roundTrips())[0]).toBeGreaterThan(3_000);
   // A new connection does not inherit the requests that the old one has lost.
-  const { peers } = a.parts.lifecycle.live.nodeMonitor;
+  const { peers } = a.parts.lifecycle.live;
   peers.unreachable('b', 'closed');
-  peers.reachable('b');
+  peers.connected('b');
   expect(await roundTrips()).toEqual([500, 0]);
 });
 

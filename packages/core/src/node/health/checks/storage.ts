@@ -2,8 +2,8 @@ import { type Clock, type HealthFinding, type HealthProbe, RaftError } from '@ra
 import type { LostTime } from '@raft/base/helpers';
 import { healthCheckKey } from '../../../disk/keys.js';
 import { backupAdvice } from '../../../util/advice.js';
+import type { RecentValues } from '../../../util/recent-values.js';
 import type { NodeContext } from '../../context/context.js';
-import type { RecentValues } from '../../monitoring/recent-values.js';
 
 /** The limit of the alert `RaftSlowSync`. */
 const slowSyncMs = 100;

@@ -1,6 +1,6 @@
 import type { DiscoveredNode } from '@raft/base';
-import { otherNodeIn } from '../../util/released-wording.js';
-import type { Place } from '../loop/peer-payloads.js';
+import { otherNodeIn } from '../../../util/released-wording.js';
+import type { Place } from '../../loop/peer-payloads.js';
 
 const keyOf = ({ address, port }: Place): string => `${address} ${port}`;
 

@@ -1,4 +1,4 @@
-import type { ClockReading } from '../loop/peer-payloads.js';
+import type { ClockReading } from '../../loop/peer-payloads.js';
 
 interface Comparison {
   readonly ours: number;

@@ -1,10 +1,10 @@
 import { type BatchOp, type KeyValue, RaftError, type Sender } from '@raft/base';
-import { type PeerIdentity, parseBootId, peerIdentityOf } from '../../consensus/state/peer-identity.js';
-import type { Boot } from '../../disk/identity.js';
-import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';
-import { decodeRecord, isCorruption, setRecord } from '../../disk/record.js';
-import { memberOf } from '../../log/configuration.js';
-import type { NodeContext } from '../context/context.js';
+import { type PeerIdentity, parseBootId, peerIdentityOf } from '../../../consensus/state/peer-identity.js';
+import type { Boot } from '../../../disk/identity.js';
+import { peerId, peerKey, peersEnd, peersStart } from '../../../disk/keys.js';
+import { decodeRecord, isCorruption, setRecord } from '../../../disk/record.js';
+import { memberOf } from '../../../log/configuration.js';
+import type { NodeContext } from '../../context/context.js';
 
 /** The stored record of a peer: its last admitted boot, and the highest boot epoch that it has reported. */
 interface PeerRecord {

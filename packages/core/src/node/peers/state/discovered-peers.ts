@@ -2,11 +2,13 @@ import { setMaxListeners } from 'node:events';
 import type { DiscoveredNode, Discovery, DiscoveryChange, PeerAddress, Timer } from '@raft/base';
 import { RaftError } from '@raft/base';
 import { having } from '@raft/base/helpers';
-import { byId } from '../../log/configuration.js';
-import { isLoopback } from '../../util/loopback.js';
-import { endsInTime, ignoringFailure } from '../../util/release.js';
-import type { NodeContext } from '../context/context.js';
-import type { Place } from '../loop/peer-payloads.js';
+import { byId } from '../../../log/configuration.js';
+import { isSamePlace } from '../../../log/places.js';
+import { isLoopback } from '../../../util/loopback.js';
+import { endsInTime, ignoringFailure } from '../../../util/release.js';
+import type { NodeContext } from '../../context/context.js';
+import { memberIdsOf } from '../../loop/own-cluster.js';
+import type { Place } from '../../loop/peer-payloads.js';
 import { GuessedIds } from './guessed-ids.js';
 
 /** How long a stop waits for the registry, and how long the discovery then still has to close. */
@@ -20,14 +22,8 @@ const longestRetryMs = 15_000;
 /** The key of a registration's metadata that names its cluster. */
 const clusterKey = 'cluster';
 
-export function isSamePlace(a: Place, b: Place): boolean {
-  return a.address === b.address && a.port === b.port;
-}
-
 export interface DiscoveredPeersParts extends NodeContext {
   readonly discovery: Discovery;
-  /** Whether a cluster exists and the node is not a member. */
-  isNonMember(id: string): boolean;
   /** A node was added, removed or updated. */
   onChange(): void;
   /** Called when the registry reports a new address for this node itself: see `DiscoveredPeers.place`. */
@@ -155,7 +151,7 @@ export class DiscoveredPeers {
 
   private apply({ type, node }: DiscoveryChange): void {
     if (this.ending.signal.aborted) return;
-    const { nodeId, transport, logger, isNonMember } = this.parts;
+    const { nodeId, transport, logger } = this.parts;
     if (node.id === nodeId && type !== 'removed' && isLoopback(transport.address())) {
       this.moveTo(node);
       return;
@@ -163,7 +159,7 @@ export class DiscoveredPeers {
     const isGuess = node.isIdGuessed === true;
     const isOwnGuess = isGuess && isSamePlace(node, transport.address());
     if (!isOwnGuess && this.isForeign(node)) return;
-    if (type === 'added' && !isGuess && !this.known.has(node.id) && isNonMember(node.id)) {
+    if (type === 'added' && !isGuess && !this.known.has(node.id) && this.isNonMember(node.id)) {
       logger.warn({ node: node.id }, 'a non-member is registered; ignored until it requests to join');
     }
     if (type === 'removed' || isOwnGuess) this.listed.delete(node.id);
@@ -188,6 +184,12 @@ export class DiscoveredPeers {
     if (this.place !== null && isSamePlace(this.place, { address, port })) return;
     this.place = { address, port };
     this.parts.onMoved();
+  }
+
+  /** Whether a cluster exists and the node is not a member. */
+  private isNonMember(id: string): boolean {
+    const ids = memberIdsOf(this.parts.replica);
+    return ids.length > 0 && !ids.includes(id);
   }
 
   /** Registrations under this node's id, or for another cluster, are ignored. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ClockSkew } from '../../../src/node/monitoring/clock-skew.js';
+import { ClockSkew } from '../../../src/node/peers/state/clock-skew.js';
 
 const reading = (now: number, wall: number, startedAt = 1) => ({ now, wall, startedAt });
 

@@ -1,0 +1,44 @@
+import { release15 } from '@raft/base/helpers';
+import { type PeerIdentity, parseBootId } from '../../../consensus/state/peer-identity.js';
+import { originOf } from '../../loop/own-cluster.js';
+import type { ProbeReport, ProbeRequest } from '../../loop/peer-payloads.js';
+import { avoidCopy, noteStatedPlace } from '../rules/addresses.js';
+import { activeProcess, judgeProcess } from '../rules/copies.js';
+import { placeStatedIn } from '../rules/listings.js';
+import type { PeerTable } from '../state/peer-table.js';
+import { sendExtraProbe } from './probes.js';
+
+/** Judges the process that has sent a probe, and the address that it states. The response goes to the dialled address. */
+export function handleProbe(table: PeerTable, from: PeerIdentity, request: ProbeRequest): ProbeReport {
+  const peer = table.of(from.id);
+  const place = placeStatedIn(table, from.id, request);
+  const isCopy = judgeProcess(table, peer, from.life, place, request);
+  noteStatedPlace(table, from, place, isCopy);
+  // This node may have dialled the copy before it heard from it. The response must not go there.
+  if (isCopy && (!peer.hasAnswered || activeProcess(peer)?.life === from.life)) avoidCopy(table, peer);
+  // The requester gets no answers. If the dialled process gives one now, there are two.
+  if (request.waitedMs !== undefined && !isCopy && peer.hasAnswered) sendExtraProbe(table, peer);
+  return reportFor(table, from, request);
+}
+
+function reportFor(table: PeerTable, from: PeerIdentity, { starting }: ProbeRequest): ProbeReport {
+  const { replica, knownBoots, heldStart } = table.node;
+  const leader = replica.leader === null ? null : table.of(replica.leader);
+  // A node that is not admitted names none: it may be an old copy, and would cast doubt on its own witness.
+  const unanswered = replica.admitted ? table.members.filter((one) => one.awaitsAnswer && !one.hasResponded) : [];
+  return {
+    release: release15.number,
+    origin: originOf(replica),
+    incarnation: replica.options.incarnation,
+    leader: replica.leader,
+    held: heldStart(),
+    dials: table.of(from.id).dialled,
+    leaderAt: leader?.hasAnswered === true ? leader.dialled : null,
+    leaderLife: leader === null ? null : (activeProcess(leader)?.life ?? null),
+    unanswered: unanswered.map(({ id }) => id),
+    ...(knownBoots.isSuperseded(from) && { isSuperseded: true }),
+    ...(starting !== undefined && {
+      isOutdated: knownBoots.knowsLater(parseBootId(starting.id, starting.life), starting.boot, starting.previous),
+    }),
+  };
+}
