@@ -93,8 +93,8 @@ export class Departures {
     const { replica, options, autopilot, memberFacts } = this.parts;
     const { configuration, time } = replica;
     const { voters } = configuration;
-    // A member that was added to stay a learner is not removed, because it could be promoted when it rejoins:
-    // under a leader of 0.13.0, or once its log no longer says that it was one.
+    // A member that was added to stay a learner is not removed, because it could be promoted when it rejoins,
+    // once its log no longer says that it was one.
     const mayVote = voters.includes(request.id) || newcomersOf(configuration).includes(request.id);
     if (!this.isMember(request) || !mayVote) return { promote: [], remove: [], isFinal: true };
     const remove = request.leaves ? [request.id] : [];

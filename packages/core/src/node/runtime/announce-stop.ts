@@ -53,7 +53,7 @@ export async function announceStop<C, R, Q, A>(
   isRunning: () => boolean,
 ): Promise<void> {
   const { logger, replica } = parts;
-  if (leaves) parts.bootstrapper.rejoining?.stop();
+  if (leaves) parts.bootstrapper.joinClient.stopRejoining();
   try {
     const { isRemoved } = await insist(parts, leaves, timeoutMs, isRunning);
     if (!leaves) return;

@@ -78,13 +78,17 @@ describe('a node with join', () => {
     await expect(wiped.closed).rejects.toMatchObject({ code: 'RAFT_IDENTITY_CONFLICT' });
   });
 
-  it('is told to upgrade a member that does not know the request', async () => {
+  it('is told the steps for a member of 0.13.0, and does not ask it', async () => {
     await using cluster = await grown('');
     const inner = memoryTransport({ network: cluster.network, port: addressOf('b').port });
-    const send = (to, message) => inner.send(to, message.method === 'enlist' ? { ...message, method: 'x' } : message);
-    const b = await cluster.start('b', { join: at('a'), transport: { ...inner, send } });
+    const withoutRelease = (message) =>
+      message.type === 'callResponse' ? { ...message, body: message.body.replace(/"release":\d+,/, '') } : message;
+    const start = (context) =>
+      inner.start({ ...context, onMessage: (from, message) => context.onMessage(from, withoutRelease(message)) });
+    const b = await cluster.start('b', { join: at('a'), transport: { ...inner, start } });
     await after(1_000);
-    expect(b.why()).toContain('a runs an earlier release, which does not support join: upgrade it');
+    expect(b.why()).toMatch(/a runs a release before 0\.14\.0.*Back up, stop all members and clients/);
+    expect(cluster.node('a').clusterInfo().nodes).toHaveLength(1);
   });
 });
 
