@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { DiscoveredNode, Discovery, DiscoveryChange, PeerAddress, Timer } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { having } from '@raft/base/helpers';
+import { Backoff, having } from '@raft/base/helpers';
 import { byId } from '../../../log/configuration.js';
 import { isSamePlace } from '../../../log/places.js';
 import { isLoopback } from '../../../util/loopback.js';
@@ -15,9 +15,8 @@ import { GuessedIds } from './guessed-ids.js';
 const stopWithinMs = 4_000;
 const closeWithinMs = 250;
 
-/** Bounds of the exponential backoff after a registry failure. */
-const firstRetryMs = 250;
-const longestRetryMs = 15_000;
+/** The delays after a failure of the registry. */
+const retryDelays = { firstMs: 250, maxMs: 15_000 };
 
 /** The key of a registration's metadata that names its cluster. */
 const clusterKey = 'cluster';
@@ -52,12 +51,13 @@ export class DiscoveredPeers {
   private suspected = new Set<string>();
   private readonly ending = new AbortController();
   private timer: Timer | null = null;
-  private retryMs = firstRetryMs;
+  private readonly backoff: Backoff;
   private isStarted = false;
   private isRegistered = false;
   private following: Promise<void> = Promise.resolve();
 
   constructor(private readonly parts: DiscoveredPeersParts) {
+    this.backoff = new Backoff(parts.clock, retryDelays);
     setMaxListeners(0, this.ending.signal);
   }
 
@@ -136,7 +136,7 @@ export class DiscoveredPeers {
     this.hasResponded = true;
     this.failure = null;
     for await (const change of discovery.watch({ signal: this.ending.signal })) {
-      this.retryMs = firstRetryMs;
+      this.backoff.reset();
       this.apply(change);
     }
   }
@@ -144,9 +144,9 @@ export class DiscoveredPeers {
   private tryAgain(error: unknown): void {
     if (this.ending.signal.aborted) return;
     const { logger, clock } = this.parts;
-    logger.warn({ err: error, retryMs: this.retryMs }, 'the registry is unavailable; new addresses cannot be found');
-    this.timer = clock.setTimer(() => this.start(), this.retryMs);
-    this.retryMs = Math.min(2 * this.retryMs, longestRetryMs);
+    const retryMs = this.backoff.nextMs();
+    logger.warn({ err: error, retryMs }, 'the registry is unavailable; new addresses cannot be found');
+    this.timer = clock.setTimer(() => this.start(), retryMs);
   }
 
   private apply({ type, node }: DiscoveryChange): void {
