@@ -1244,7 +1244,7 @@ importers:
         specifier: ^1.16.0
         version: 1.16.0
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
       node-forge:
         specifier: ^2.0.1

@@ -99,6 +99,7 @@ export { Backoff } from './time/backoff.js';
 export { BlockedTime } from './time/blocked-time.js';
 export { cancellable } from './time/cancellable.js';
 export { clientClock, realNow, setTicker, setTimer, soon, stopwatch } from './time/client-timers.js';
+export { type ExactTime, epochMsOf } from './time/exact-time.js';
 export { LostTime } from './time/lost-time.js';
 export { Pacer } from './time/pacer.js';
 export { pause } from './time/pause.js';

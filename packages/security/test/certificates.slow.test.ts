@@ -115,7 +115,7 @@ describe('the certificate of a node', () => {
   });
 
   it('can begin at another time, also in the past', async () => {
-    const notBefore = new Date(Date.now() - 3 * day);
+    const notBefore = new Date(Date.now() - 3 * day).toTemporalInstant();
     const { cert } = await issueCertificate({ authority: await sharedAuthority(), nodeId: 'a', days: 1, notBefore });
     expect(inspectCertificates(cert)[0]?.daysLeft).toBe(-3);
   });

@@ -23,6 +23,13 @@ afterEach(() => {
   mock.timers.reset();
 });
 
+it('virtual time can start at a Temporal value', async () => {
+  await using cluster = await createTestCluster({
+    now: Temporal.ZonedDateTime.from('2030-01-01T01:00[Europe/Berlin]'),
+  });
+  expect(cluster.now().toISOString()).toBe('2030-01-01T00:00:00.000Z');
+});
+
 describe.each([
   ['real timers', () => {}],
   ["Vitest's fake timers", () => vi.useFakeTimers()],
