@@ -19,10 +19,11 @@ const objectionMs = 1_000;
 
 /** The loop of one call of `cron`: it reads the schedule's keys, and does what the planner decides. */
 export class Instance {
+  /** Resolves when the loop has ended, by `stop` or with the node. */
+  readonly done: Promise<void>;
   readonly #planner: Planner;
   readonly #stopping: Scope;
   readonly #aborting: Scope;
-  readonly #done: Promise<void>;
   /** The backoff before this instance questions the stored tick again, after another instance has confirmed it. */
   #objection = { at: 0, pauseMs: 0 };
   /** The version of the key `last` when its run was reported as interrupted. */
@@ -36,7 +37,7 @@ export class Instance {
     this.#planner = new Planner(setup);
     this.#stopping = new Scope(setup.kv.holdings.stopping);
     this.#aborting = new Scope(setup.kv.holdings.abortingRuns);
-    this.#done = this.#loop(this.#stopping.signal).finally(() => {
+    this.done = this.#loop(this.#stopping.signal).finally(() => {
       this.#stopping[Symbol.dispose]();
       this.#aborting[Symbol.dispose]();
       this.#aborting.abort(null);
@@ -53,7 +54,7 @@ export class Instance {
     this.#stopping.abort(reason);
     if (timeoutMs === 0) this.#aborting.abort(reason);
     void pause(timeoutMs, this.#aborting.signal, this.#setup.kv.clock).then(() => this.#aborting.abort(reason));
-    if (mayAwait(this.#setup)) await this.#done;
+    if (mayAwait(this.#setup)) await this.done;
   }
 
   async #loop(signal: AbortSignal): Promise<void> {

@@ -29,6 +29,8 @@ export interface CronOptions {
    * schedule continues. Default: a process warning.
    */
   readonly onError?: (error: unknown) => void;
+  /** Its abort stops the job on this instance, as `stop()` does. If it has aborted already, no tick runs here. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface CronContext {
