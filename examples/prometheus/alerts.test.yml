@@ -335,7 +335,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "A job of queue mail has waited for more than 10 minutes"
-              next: "Check that its workers run, with raft queue show"
+              next: "Check that its workers run, and that no dead letter holds it up, with raft queue show"
   - name: RaftQueueFailing fires, and only for its case
     interval: 15s
     input_series:
@@ -367,6 +367,23 @@ tests:
               runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "Queue mail has jobs that have used up their attempts"
               next: "See raft queue list NAME --state dead, then retry or remove them"
+  - name: RaftQueueGroupsHeld fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_queue_held_jobs{cluster="c",node="a",queue="mail"}', values: "12x60" }
+      - { series: 'raft_queue_held_jobs{cluster="c",node="a",queue="fine"}', values: "0x60" }
+      - { series: 'raft_queue_held_jobs{cluster="c",node="b",queue="fine"}', values: "1x60" }
+      - { series: 'raft_is_leader{cluster="c",node="b"}', values: "0x60" }
+      - { series: 'raft_is_leader{cluster="c",node="a"}', values: "1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQueueGroupsHeld
+        exp_alerts:
+          - exp_labels: { cluster: c, queue: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
+              summary: "Jobs of queue mail that wait behind a dead letter of their group: 12"
+              next: "See raft queue list NAME --state dead -o wide, then retry or remove those that hold up jobs"
   - name: RaftQueueRetentionShort fires, and only for its case
     interval: 15s
     input_series:

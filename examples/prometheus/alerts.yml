@@ -226,7 +226,7 @@ groups:
         annotations:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
           summary: "A job of queue {{ $labels.queue }} has waited for more than 10 minutes"
-          next: "Check that its workers run, with raft queue show"
+          next: "Check that its workers run, and that no dead letter holds it up, with raft queue show"
       - alert: RaftQueueFailing
         expr: rate(max without (instance, pod, node) (max_over_time(raft_queue_failures_total[10m]))[5m:30s]) > 0.1
         for: 5m
@@ -242,6 +242,13 @@ groups:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
           summary: "Queue {{ $labels.queue }} has jobs that have used up their attempts"
           next: "See raft queue list NAME --state dead, then retry or remove them"
+      - alert: RaftQueueGroupsHeld
+        expr: max without (instance, pod, node) (raft_queue_held_jobs and ignoring (queue) raft_is_leader == 1) > 0
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
+          summary: "Jobs of queue {{ $labels.queue }} that wait behind a dead letter of their group: {{ $value }}"
+          next: "See raft queue list NAME --state dead -o wide, then retry or remove those that hold up jobs"
       - alert: RaftQueueRetentionShort
         expr: increase(max without (instance, pod, node) (max_over_time(raft_queue_evictions_total[10m]))[1h:30s]) > 0
         labels: { severity: warning }

@@ -85,6 +85,25 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
     await shows('nav [aria-current]', 'dead letters');
   });
 
+  it('says how many jobs wait behind a dead letter, until that is retried', async () => {
+    const orders = queue(kv, 'orders');
+    await orders.pushMany(['created', 'paid', 'shipped'], { group: 'order-1', attempts: 1, each: (id) => ({ id }) });
+    await (await orders.take()).nack({ error: '503 Service Unavailable' });
+    await open('');
+    await shows('.headline li', 'Held up by dead letters: orders (2 jobs)');
+    await follow('Queues');
+    await shows('tr', /orders.*2 jobs held up/);
+    await follow('orders');
+    await shows('p', 'Dead letters hold up 2 jobs of their groups');
+    await follow('Dead letters');
+    await shows('tr', /created.*holds up 2 jobs/);
+    expect(await violationsOn(page)).toEqual([]);
+    await page.getByRole('button', { name: 'created', exact: true }).click();
+    await shows('dialog p', 'It holds up the group order-1, with 2 jobs behind it');
+    await orders.retry('created');
+    await page.getByText('2 jobs held up').waitFor({ state: 'detached' });
+  });
+
   async function openHealthyOverview(): Promise<void> {
     await open('runbook');
     // A busy machine gives the cluster warnings of its own, which would decide the headline.

@@ -151,6 +151,19 @@ it('says why a dead letter is not retried', async () => {
   expect((await run('queue retry twice --all')).notes).toContain('dedupeKey');
 });
 
+it('says how many jobs wait behind a dead letter', async () => {
+  const orders = queue(kv, 'held');
+  await orders.pushMany([1, 2, 3], { group: 'g', attempts: 1 });
+  await (await orders.take()).nack();
+  for (const line of ['queue list', 'queue show held']) {
+    expect((await run(line)).notes).toContain("dead letters of queue 'held' hold up 2 jobs");
+  }
+  expect(await out('queue show held')).toMatch(/held by dead letters +2\n/);
+  expect(await out('queue list held --state dead -o wide')).toMatch(/HOLDS UP\n.* 2\n$/);
+  await run('queue retry held --all');
+  expect((await run('queue show held')).notes).toBe('');
+});
+
 it('pauses a worker, and changes its concurrency', async () => {
   await using worker = queue(kv, 'worked').work(() => {});
   await expect.poll(() => data('queue workers worked')).toHaveLength(1);

@@ -183,6 +183,19 @@ describe('an export', () => {
     ]);
   });
 
+  it("keeps the ids beyond a retention's count, and the dead letter that holds up a group", async () => {
+    const [source, target] = ['count-from/', 'count-to/'].map((prefix) => queue(kv.namespace(prefix), 'pay'));
+    await source.setRetention({ completed: { maxCount: 0 }, dead: { maxCount: 0 } });
+    const options = [{ id: 'paid' }, { id: 'failed' }, { group: 'g' }, { group: 'g' }];
+    await source.pushMany(options, { attempts: 1, each: (own) => own });
+    for (const end of ['ack', 'nack', 'nack']) await (await source.take())[end]();
+    await expect.poll(() => source.counts()).toMatchObject({ completed: 0, dead: 1 });
+    const file = `${(await run(['export', '--namespace', 'count-from/'])).bytes}`;
+    expect(await run(['import', '-', '--namespace', 'count-to/'], file)).toMatchObject({ code: 0 });
+    for (const id of ['paid', 'failed']) await target.push(1, { id });
+    expect(await target.status()).toMatchObject({ waiting: 1, heldJobs: 1, dead: 1 });
+  });
+
   it('with JSON that would be rounded is imported as bytes, and no command stores it as JSON', async () => {
     const pair = { key: 'rounded', value: '{"id":12345678901234567891}', encoding: 'json' };
     await expect(kv.commands.textTxn({ then: [{ ...pair, type: 'set' }] }, {})).rejects.toThrow('would be rounded');

@@ -38,6 +38,7 @@ export type {
   QueueEvent,
   QueueLimits,
   QueueOptions,
+  QueueOrdering,
   QueueRetention,
   QueueStatus,
   QueueWorker,

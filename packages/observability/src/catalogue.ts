@@ -121,6 +121,7 @@ export const metrics = {
     help: 'For how long the oldest waiting job has been due; 0 while the queue is paused.',
     labels: ['queue'],
   },
+  queue_held_jobs: { type: 'gauge', help: 'Jobs that wait behind a dead letter of their group.', labels: ['queue'] },
   queue_failures_total: { type: 'counter', help: 'Attempts that have failed.', labels: ['queue'] },
   queue_evictions_total: {
     type: 'counter',

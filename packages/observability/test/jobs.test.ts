@@ -18,7 +18,7 @@ it('a member reports depth, age, failures, and overdue and missed ticks', async 
   const kv = cluster.kv();
   const instrumented = instrument(cluster.nodes.get('a'));
   const mails = queue(kv, 'mail');
-  await mails.pushMany([1, 2, 3], { attempts: 1 });
+  await mails.pushMany([1, 2, 3], { attempts: 1, group: 'g' });
   await (await mails.take()).nack();
   const start = () => cron(kv, 'a/b', '* * * * * *', () => Promise.reject(new Error('no')), { onError() {} });
   await after(1_000 - (clock.wallNow() % 1_000));
@@ -29,6 +29,7 @@ it('a member reports depth, age, failures, and overdue and missed ticks', async 
   expect(await scrape(instrumented)).toMatchObject({
     'queue_jobs queue="mail",state="waiting"': 2,
     'queue_jobs queue="mail",state="dead"': 1,
+    'queue_held_jobs queue="mail"': 2,
     'queue_failures_total queue="mail"': 1,
     'queue_oldest_job_age_seconds queue="mail"': expect.toSatisfy((age) => age === 4 || age === 5),
     'cron_overdue_seconds schedule="a/b"': 2,

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { bank } from './bank.mjs';
 import { effects } from './effects.mjs';
 import { freeStops } from './free-stops.mjs';
+import { heldGroups } from './held-groups.mjs';
 import { jobs } from './jobs.mjs';
 import { keptIds } from './kept-ids.mjs';
 import { latestResults } from './latest-results.mjs';
@@ -41,6 +42,7 @@ export const workloads = {
   latestResults,
   keptIds,
   effects,
+  heldGroups,
 };
 
 /**

@@ -58,7 +58,9 @@ describe.each(pinned)('each workload of %s', (release) => {
   });
 
   test.each(
-    names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops', 'keptIds'].includes(name)),
+    names.filter((name) =>
+      ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops', 'keptIds', 'heldGroups'].includes(name),
+    ),
   )('%s replays from the first entry with the same results and digests', (name) => {
     const expected = expectedOf(name);
     const machine = new KvStateMachine();

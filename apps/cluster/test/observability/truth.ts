@@ -94,6 +94,7 @@ export function truthOf({ status, checks, snapshotBytes, done }: NodeTruth): Rec
     queue_jobs: [exactly(0)],
     queue_oldest_job_age_seconds: [exactly(0)],
     queue_failures_total: [exactly(0)],
+    queue_held_jobs: [exactly(0)],
     queue_evictions_total: [exactly(0)],
     cron_overdue_seconds: [exactly(0)],
     cron_missed_ticks_total: [exactly(0)],

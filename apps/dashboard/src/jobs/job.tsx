@@ -4,7 +4,7 @@ import { messageOf } from '../api.js';
 import type { Changes } from '../changes.js';
 import { type Entry, type Read, useReads } from '../data/map.js';
 import { withValue } from '../data/txn.js';
-import { duration, time, unknown } from '../format.js';
+import { counted, duration, time, unknown } from '../format.js';
 import { Dialog, Failure, Figures } from '../parts.js';
 import { Refusal } from '../refusal.js';
 import { checkJson, FormButton, FormDialog, numberIn } from './form.js';
@@ -97,6 +97,12 @@ function JobDetails({ job }: { readonly job: Job }): VNode {
       {job.blockedBy !== undefined && (
         <p class="wrap">
           It waits for job {job.blockedBy}, because the jobs of the group {job.group} run one at a time.
+        </p>
+      )}
+      {job.heldJobs !== undefined && (
+        <p class="wrap">
+          It holds up the group {job.group}, with {counted(job.heldJobs, 'job')} behind it, until it is retried or
+          removed.
         </p>
       )}
       {job.error !== undefined && (

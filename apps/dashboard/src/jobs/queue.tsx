@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { type Changes, useChanges } from '../changes.js';
-import { duration, number } from '../format.js';
+import { counted, duration, number } from '../format.js';
 import { Card, Failure, Figures, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
 import { Activity } from './activity.js';
@@ -35,6 +35,12 @@ export function QueuePage({ queue, state: given }: { readonly queue: QueueRef; r
       <Card title={`Queue ${nameOf(queue)}`}>
         <Failure>{error !== undefined && `The queue could not be read: ${messageOf(error)}.`}</Failure>
         {status && <Summary status={status} />}
+        {status?.heldJobs !== undefined && (
+          <p class="wrap">
+            <a href={queueLink(queue, 'dead')}>Dead letters</a> hold up {counted(status.heldJobs, 'job')} of their
+            groups. Retry or remove them, so that the groups continue.
+          </p>
+        )}
         <div class="buttons">
           {status && changes.button(pauseOrResume(queue, status))}
           <FormButton queue={queue} onClick={() => setDialog({ job: null })}>
@@ -94,6 +100,7 @@ function Summary({ status }: { readonly status: QueueStatus }): VNode {
         'Idle workers': number(status.idleWorkers),
         'Concurrency limit': concurrency === null ? 'none' : number(concurrency),
         'Rate limit': rate === null ? 'none' : `${number(rate.limit)} in ${duration(rate.windowMs)}`,
+        ...(status.skipsDeadLetters && { 'Dead letters in groups': 'skipped' }),
       }}
     />
   );
@@ -125,6 +132,7 @@ function Jobs({ shown, changes, onOpen }: JobsProps): VNode {
                 {job.id}
               </button>
               {job.group !== undefined && <small class="tag">group {job.group}</small>}
+              {job.heldJobs ? <small class="failure">holds up {counted(job.heldJobs, 'job')}</small> : null}
             </th>
             {columns.map((name) => (
               <td key={name}>{cells[name](job)}</td>

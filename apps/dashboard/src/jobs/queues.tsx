@@ -23,8 +23,9 @@ export function pauseOrResume(queue: QueueRef, { paused }: QueueStatus): Change 
 }
 
 export function QueueState({ status }: { readonly status: QueueStatus }): VNode {
-  const { paused, active, waiting, idleWorkers, pausedWorkers = 0 } = status;
+  const { paused, active, waiting, idleWorkers, pausedWorkers = 0, heldJobs } = status;
   if (paused) return <Badge tone="warn">paused</Badge>;
+  if (heldJobs !== undefined) return <Badge tone="warn">{counted(heldJobs, 'job')} held up</Badge>;
   if (active > 0) return <Badge tone="good">working</Badge>;
   if (idleWorkers === 0 && pausedWorkers > 0) return <Badge tone="warn">workers paused</Badge>;
   return waiting > 0 && idleWorkers === 0 ? <Badge tone="warn">no worker</Badge> : <Badge tone="plain">idle</Badge>;

@@ -68,7 +68,7 @@ export function Retention(props: RetentionProps): VNode {
           title={`Retention of ${edited.state} jobs`}
           verb="Save"
           queue={queue}
-          note="Jobs beyond these limits are deleted for good, also those that have finished already. Leave both empty for the default."
+          note="Jobs beyond these limits are deleted for good, also those that have finished already. A custom id outlasts the number, and a dead letter that holds up its group stays. Leave both empty for the default."
           fields={{
             count: { label: 'Maximum number', type: 'number', min: 0, initial: maxCount },
             age: {

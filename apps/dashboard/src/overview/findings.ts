@@ -90,6 +90,7 @@ async function retriesIn(queues: readonly ListedQueue[]): Promise<Case[]> {
 function backlogsIn(queues: readonly ListedQueue[]): Promise<Case[]> {
   const cases = queues
     .filter(({ status }) => !status.paused && status.active > 0 && status.oldestAgeMs >= leastWaitMs)
+    .filter(({ status }) => status.waiting > (status.heldJobs ?? 0))
     .sort((a, b) => b.status.oldestAgeMs - a.status.oldestAgeMs)
     .map(async (listed, i) => {
       const { waiting, oldestAgeMs } = listed.status;
@@ -123,6 +124,12 @@ export async function loadFindings(): Promise<Finding[]> {
     detail: number(status.dead),
     weight: status.dead,
   }));
+  const held = queues.map(({ queue, status: { heldJobs = 0 } }) => ({
+    name: nameOf(queue),
+    href: queueLink(queue, 'dead'),
+    detail: counted(heldJobs, 'job'),
+    weight: heldJobs,
+  }));
   const schedules = schedulesOf(keys).filter((one) => 'tick' in one.parts && !isPaused(one));
   const overdue = schedules.map((one) => scheduleCase(one, `by ${duration(overdueMsOf(one))}`, overdueMsOf(one)));
   // The next tick need not be overdue behind a hung run, because other instances skip it.
@@ -142,6 +149,7 @@ export async function loadFindings(): Promise<Finding[]> {
       href: '#/queues',
       cases: worstFirst(unattended.filter((one) => one.hasWorkers)),
     },
+    { title: 'Held up by dead letters', href: '#/queues', cases: worstFirst(held) },
     { title: 'Dead letters', href: '#/queues', cases: worstFirst(dead) },
     { title: 'Overdue schedules', href: '#/schedules', cases: worstFirst(overdue) },
     { title: 'Last run failed', href: '#/schedules', cases: failed },

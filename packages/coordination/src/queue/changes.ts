@@ -50,6 +50,6 @@ function* eventsIn({ sequence, revision, values }: Written, resultIn: ResultRead
   if (values.has('claims') && values.has('attempts')) {
     yield { type: 'active', ...job, attempt: Number(values.get('attempts')) };
   }
-  if (stored.outcome !== undefined) yield { type: stored.outcome, ...job };
+  if (stored.outcome === 'removed' || stored.outcome === 'cancelled') yield { type: stored.outcome, ...job };
   else if (values.has('results')) yield { type: 'completed', ...job, result: resultIn(stored) };
 }

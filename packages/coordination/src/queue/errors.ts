@@ -37,6 +37,13 @@ export function isClusterTrouble(error: unknown, run: FailedRun, depth = 0): boo
   return error.code === 'RAFT_TIMEOUT' || isRetryable(error) || isIndeterminate(error);
 }
 
+/** Whether a transaction has timed out by conflicts, or while it waited for others. */
+export function isContention(error: unknown, depth = 0): boolean {
+  if (fieldOf(error, 'name') === undefined || depth > maxCauses) return false;
+  if (!(error instanceof RaftError)) return isContention(fieldOf(error, 'cause'), depth + 1);
+  return error.details.conflicts !== undefined && error.details.waitedMs === undefined;
+}
+
 /** `text` completes the message "job ID of the queue NAME …". */
 export function jobFailed(queue: string, id: string, reason: string, text: string, error?: string): RaftError {
   const details = { id, reason, ...(error !== undefined && { error }) };

@@ -1,4 +1,5 @@
 import type { ApplyOptions, ReadOptions } from '@raft/base';
+import type { ExactTime } from '@raft/base/helpers';
 import type {
   JsonValue,
   KvBackoff,
@@ -12,12 +13,12 @@ import type { WaitOptions } from '../waiting.js';
 
 export interface JobOptions {
   /**
-   * A custom id of up to 256 characters. While the job or its record is kept, also as a dead letter, pushing it again
-   * adds nothing. To skip a push only while its job is unfinished, use `dedupeKey`.
+   * A custom id of up to 256 characters. Pushing it again adds nothing until the job's retention time is over, or the
+   * job is cancelled or removed. To skip a push only while its job is unfinished, use `dedupeKey`.
    */
   readonly id?: string | undefined;
-  /** The job is due at this date. A number is milliseconds since 1970. */
-  readonly runAt?: Date | number | undefined;
+  /** The job is due at this `Date`, `Temporal.Instant` or `Temporal.ZonedDateTime`. A number is milliseconds since 1970. */
+  readonly runAt?: ExactTime | number | undefined;
   /** A run in `work` fails after this time, and its signal aborts. (`timeoutMs` limits the call of `push`.) */
   readonly runTimeoutMs?: number | undefined;
   /**
@@ -33,7 +34,10 @@ export interface JobOptions {
    * While a job with this key is waiting, delayed or active, no other is added, and `push` returns the id of that one.
    */
   readonly dedupeKey?: string | undefined;
-  /** The jobs of one group run one at a time, in the order in which they were pushed. */
+  /**
+   * The jobs of one group run one at a time, in the order in which they were pushed. A dead letter holds up the rest
+   * until it is retried or removed, unless `setOrdering` says to skip it.
+   */
   readonly group?: string | undefined;
   /**
    * The job becomes a dead letter after this many throws or `nack`s. Default: after 5 throws, and `nack` does not
@@ -130,6 +134,8 @@ export interface WorkOptions<T = JsonValue> {
    * process warning.
    */
   readonly onError?: (error: unknown, job?: RunningJob<T>) => void;
+  /** Its abort stops the worker, as `stop()` does. If it has aborted already, the worker takes no job. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface WorkerSettings {
@@ -169,11 +175,19 @@ export interface QueueLimits {
   readonly rate: { readonly limit: number; readonly windowMs: number } | null;
 }
 
-/** Which finished jobs are kept. A limit that is left out does not apply, and the oldest jobs are deleted first. */
+export interface QueueOrdering {
+  /** Lets the later jobs of a group overtake its dead letters, also those that hold it up now. Default false. */
+  readonly skipDeadLetters: boolean;
+}
+
+/**
+ * Which finished jobs are kept. A limit that is left out does not apply, and the oldest jobs are deleted first. A job
+ * beyond `maxCount` leaves its custom id behind, for `maxAgeMs` or else `keepResultsMs`.
+ */
 export interface QueueRetention {
   /** Null keeps the last 10,000 completed jobs, each for `keepResultsMs`. */
   readonly completed: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
-  /** Null keeps all dead letters. */
+  /** Null keeps all dead letters. One that holds up its group is always kept, and is not counted. */
   readonly dead: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
 }
 
@@ -193,6 +207,10 @@ export interface QueueStatus extends QueueCounts {
   readonly idleWorkers: number;
   /** The workers of `work` that are paused. Absent if there are none, and from a member of 0.14.0. */
   readonly pausedWorkers?: number;
+  /** The waiting and delayed jobs that are held up by a dead letter of their group. Absent if there are none. */
+  readonly heldJobs?: number;
+  /** Present if `setOrdering` has turned that on. */
+  readonly skipsDeadLetters?: true;
   /** The deliveries that have failed or stalled so far, of all jobs. */
   readonly failures: number;
   /** For how long the oldest waiting job has been due; 0 if none waits. */
@@ -223,6 +241,8 @@ export interface JobInfo<T = JsonValue> {
   readonly dedupeKey?: string;
   /** Only from `get`, for a waiting job: the id of the job of its group that must end first. */
   readonly blockedBy?: string;
+  /** Only for a dead letter that holds up its group: how many jobs wait behind it. */
+  readonly heldJobs?: number;
   /** The last error, and when it happened. */
   readonly error?: string;
   readonly failedAt?: number;
@@ -355,14 +375,14 @@ export interface Queue<T> {
   get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null>;
   /**
    * Resets a dead job's attempts and requeues it, or makes a delayed job due. Returns false in other states, and for a
-   * dead job whose `dedupeKey` is in use.
+   * dead job whose `dedupeKey` is in use, unless it holds up its group.
    */
   retry(id: string, options?: ApplyOptions): Promise<boolean>;
   /** Retries the dead jobs, in several writes if they are many, and returns their number. */
   retryAll(options?: ApplyOptions): Promise<number>;
   /** Ends a job that is waiting, delayed or active, and aborts the signal of its handler. False for any other. */
   cancel(id: string, options?: ApplyOptions): Promise<boolean>;
-  /** Like `cancel`, and also for a dead letter, and for the record of a completed job with a custom id. */
+  /** Like `cancel`, and also for a dead letter, and for a finished job's custom id, which is then free. */
   remove(id: string, options?: ApplyOptions): Promise<boolean>;
   /** Removes the jobs in a state, in several writes if they are many, and returns their number. */
   removeAll(state: JobState | 'completed', options?: ApplyOptions): Promise<number>;
@@ -389,6 +409,8 @@ export interface Queue<T> {
   configureWorker(id: string, settings: Partial<WorkerSettings>, options?: WaitOptions): Promise<boolean>;
   /** Changes the given rules, also for the jobs that have finished already. */
   setRetention(retention: Partial<QueueRetention>, options?: ApplyOptions): Promise<void>;
+  /** Changes what a dead letter does to its group, for all workers. */
+  setOrdering(ordering: QueueOrdering, options?: ApplyOptions): Promise<void>;
   /** Changes the given limits, and leaves the other as it is. */
   setLimits(limits: Partial<QueueLimits>, options?: ApplyOptions): Promise<void>;
 }

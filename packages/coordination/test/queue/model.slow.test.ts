@@ -75,13 +75,22 @@ function callsOf(map, jobs, model, { pick, maybe }) {
       const keepsRecord = job?.state === 'completed' && id.length === 16;
       expect(await jobs.remove(id)).toBe(!keepsRecord && model.remove(job));
     } else if (!isUnfinished) {
-      expect((await reasonOf(jobs.finished(id))) === undefined).toBe(job?.state === 'completed');
+      expect((await reasonOf(jobs.finished(id))) === undefined).toBe(
+        ['completed', 'completed id'].includes(job?.state),
+      );
     }
   };
   const operations = [
     async () => expect(await jobs.retryAll()).toBe(model.in('dead').filter((job) => model.retry(job)).length),
     async (state = pick(...states)) =>
-      expect(await jobs.removeAll(state)).toBe(model.in(state).filter((job) => model.remove(job)).length),
+      expect(await jobs.removeAll(state)).toBe(
+        model.in(state, `${state} id`).filter((job) => model.remove(job)).length,
+      ),
+    () => {
+      model.skipsDeadLetters = pick(true, false, false);
+      if (model.skipsDeadLetters) for (const job of model.jobs) job.holdsGroup = false;
+      return jobs.setOrdering({ skipDeadLetters: model.skipsDeadLetters });
+    },
     () => {
       model.paused = !model.paused && pick(true, false, false, false);
       return model.paused ? jobs.pause() : jobs.resume();
@@ -113,7 +122,7 @@ function summaryOf({ id, state, attempt, failures, stalls, progress }) {
 it.each(times(hasAllRounds ? 12 : 3, (i) => i + 1))(
   'a queue behaves like the model of its diagram: seed %i',
   async (seed) => {
-    const version = [5, 8, 6, 7][seed % 4];
+    const version = [5, 10, 6, 7, 8, 10][seed % 6];
     const map = new LoneMap({ version });
     const model = Object.assign(new QueueModel(), { version });
     const random = randomOf(seed);
@@ -138,6 +147,7 @@ it.each(times(hasAllRounds ? 12 : 3, (i) => i + 1))(
           .sort(),
       );
       expect(await jobs.counts()).toEqual(Object.fromEntries(states.map((state) => [state, model.in(state).length])));
+      expect((await jobs.status()).heldJobs ?? 0).toBe(model.held().length);
       for (const { state } of listed) seen.add(state);
       await random.pick(...calls)();
     }

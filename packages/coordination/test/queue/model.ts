@@ -13,6 +13,7 @@ export class QueueModel {
   jobs = [];
   paused = false;
   concurrency = null;
+  skipsDeadLetters = false;
   maxCounts = { completed: Infinity, dead: Infinity };
   scheduled;
   pushed = 0;
@@ -22,7 +23,9 @@ export class QueueModel {
   }
 
   find(id) {
-    return this.in('waiting', 'delayed', 'active', 'dead', 'completed').find((job) => job.id === id);
+    return this.in('waiting', 'delayed', 'active', 'dead', 'completed', 'dead id', 'completed id').find(
+      (job) => job.id === id,
+    );
   }
 
   twinOf({ dedupeKey }) {
@@ -30,15 +33,24 @@ export class QueueModel {
   }
 
   isHead(job) {
-    const line = [...this.in('active', 'aborting'), ...this.in('waiting', 'delayed')];
+    const line = [
+      ...this.in('active', 'aborting'),
+      ...this.in('waiting', 'delayed', 'dead').filter((one) => one.state !== 'dead' || one.holdsGroup),
+    ];
     return job.group === undefined || line.find(({ group }) => group === job.group) === job;
+  }
+
+  held() {
+    const holders = this.in('dead').filter(({ holdsGroup }) => holdsGroup);
+    const isHeld = (job) => holders.some(({ group, number }) => group === job.group && number < job.number);
+    return this.in('waiting', 'delayed').filter(isHeld);
   }
 
   push(options, generatedId) {
     const existing = this.find(options.id) ?? this.twinOf(options);
     if (existing) return existing.id;
     const job = { ...options, id: options.id ?? generatedId, attempt: 0, failures: 0, stalls: 0, nacks: 0, ended: 0 };
-    Object.assign(job, { number: ++this.pushed, points: 0 });
+    Object.assign(job, { number: ++this.pushed, points: 0, hasOwnId: options.id !== undefined });
     this.jobs.push(job);
     this.dueIn(job, options.delayMs ?? 0);
     return job.id;
@@ -49,7 +61,8 @@ export class QueueModel {
   }
 
   finish(job, state) {
-    Object.assign(job, { state, finishedAt: this.now });
+    const holdsGroup = state === 'dead' && this.version >= 10 && job.group !== undefined && !this.skipsDeadLetters;
+    Object.assign(job, { state, finishedAt: this.now, holdsGroup });
   }
 
   ready() {
@@ -142,7 +155,7 @@ export class QueueModel {
   }
 
   retry(job) {
-    if (job?.state === 'dead' && !this.twinOf(job)) {
+    if (job?.state === 'dead' && (job.holdsGroup || !this.twinOf(job))) {
       Object.assign(job, {
         failures: 0,
         stalls: 0,
@@ -176,9 +189,12 @@ export class QueueModel {
     for (const job of this.in('delayed')) if (job.dueAt <= this.now) job.state = 'waiting';
     for (const [state, maxCount] of Object.entries(this.maxCounts)) {
       const oldest = this.in(state)
+        .filter(({ holdsGroup }) => !holdsGroup)
         .sort((a, b) => a.finishedAt - b.finishedAt)
         .slice(0, -maxCount);
-      for (const job of oldest) if (job.finishedAt < this.now) job.state = 'gone';
+      for (const job of oldest.filter(({ finishedAt }) => finishedAt < this.now)) {
+        job.state = this.version >= 10 && job.hasOwnId ? `${state} id` : 'gone';
+      }
     }
   }
 }

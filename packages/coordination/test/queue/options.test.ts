@@ -9,6 +9,7 @@ const calls = {
   ...{ get: ['a'], cancel: ['a'], retry: ['a'], remove: ['a'], retryAll: [], removeAll: ['dead'] },
   ...{ schedule: ['a', '@daily', 1], unschedule: ['a'], getSchedule: ['a'], schedules: [] },
   ...{ workers: [], configureWorker: ['a', {}], pause: [], resume: [], setLimits: [{}], setRetention: [{}] },
+  setOrdering: [{ skipDeadLetters: true }],
 };
 
 it.each(Object.entries(calls))('%s names itself in the error for a wrong option', async (name, args) => {

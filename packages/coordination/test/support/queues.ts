@@ -54,3 +54,16 @@ export function mortalKv({ cluster }) {
 
 /** Tells the monitors of an uncaught exception, as Node.js does before it calls a service's own listener. */
 export const reportUncaught = () => process.emit('uncaughtExceptionMonitor', new Error('crash'));
+
+/** Acts as a worker of the queue `q` of a `LoneMap`, which has no watches. */
+export function stepsOn({ kv }) {
+  const send = (...steps) => kv.txn({ then: steps.map((step) => ({ type: 'queue', queue: 'q', ...step })) });
+  /** Claims jobs, ends each delivery with the step `ending`, and returns their values. */
+  async function deliver(ending, count = 1) {
+    const claim = { action: 'claim', count, ttlMs: 30_000, worker: 'w', waiter: 'w' };
+    const { results, index: token } = await send(claim, { action: 'wait', waiter: 'w', count: 0 });
+    await send(...results[0].jobs.map(({ id }) => ({ id, token, ...ending })));
+    return results[0].jobs.map(({ value }) => value);
+  }
+  return { deliver };
+}

@@ -1,4 +1,4 @@
-import { queue } from '@raft/coordination';
+import { type QueueEvent, queue, UnrecoverableError } from '@raft/coordination';
 import { expect, it, onTestFinished } from 'vitest';
 import { range } from '../../../../tooling/vitest/lists.ts';
 import { drawBelow, seededRandom } from '../../../../tooling/vitest/random.ts';
@@ -86,4 +86,93 @@ it.each(seeds)('seed %i: no repeated push runs a job again, and no completed job
   expect(refusals).toBeGreaterThan(0);
   expect(completions.toSorted()).toEqual([...accepted].toSorted());
   expect(completions.filter((id) => !done.has(id))).toEqual([]);
+});
+
+it.each(seeds)('seed %i: dead letters and retentions let no job overtake its group, and free no id', async (seed) => {
+  const random = seededRandom(seed);
+  const below = (limit) => drawBelow(random, limit);
+  const pick = (...list) => list[below(list.length)];
+  const cluster = await createTestCluster({ handlerWaitMs: 0 });
+  onTestFinished(() => cluster.stop());
+  const { kv, advance } = cluster;
+  await kv.setLimits({ quotaBytes: 4 * quotaBytes });
+  const orders = queue(kv, 'orders');
+
+  const pushed = new Map<string, string | undefined>();
+  const seen: QueueEvent[] = [];
+  void (async () => {
+    for await (const event of orders.events()) seen.push(event);
+  })().catch(() => {});
+
+  let isHealthy = false;
+  function work({ kv }) {
+    const wait = (ms) => new Promise((resolve) => kv.clock.setTimer(resolve, ms));
+    const handler = async (job) => {
+      const fate = isHealthy ? 'return' : pick('return', 'return', 'return', 'throw', 'give up', 'hang', 'snooze');
+      await wait(fate === 'hang' ? 5_000 : below(800));
+      if (fate === 'throw') throw new Error('503');
+      if (fate === 'give up') throw new UnrecoverableError('400');
+      return fate === 'snooze' ? job.snooze(500) : 'x'.repeat(below(600));
+    };
+    queue(kv, 'orders', { ackWithinMs: 3_000 }).work(handler, { concurrency: 5, onError() {} });
+  }
+  const workers = [cluster.addProcess(), cluster.addProcess()];
+  workers.forEach(work);
+
+  const unlessFull = (error) => void expect(error.code).toBe('RAFT_QUOTA_EXCEEDED');
+  const push = async (id, options) => (await kv.txn({ then: [orders.pushStep(1, { id, ...options })] })).results[0];
+  const removed = new Set<string>();
+  let [nextId, isFilled, mostHeld] = [0, false, 0];
+  async function pushNew() {
+    for (const _ of range(2 + below(8))) {
+      const [id, group] = [`order-${nextId++}`, pick(undefined, 'a', 'b', 'c', 'd')];
+      const limits = { attempts: pick(1, 2), maxStalls: pick(0, 1), runTimeoutMs: 2_000 };
+      const options = { group, priority: pick(0, 1), delayMs: pick(0, 0, 700), ...limits };
+      await push(id, options).then(() => pushed.set(id, group), unlessFull);
+    }
+  }
+  async function repeat(ids = range(10).map(() => `order-${below(nextId + 1)}`)) {
+    for (const id of ids.filter((one) => pushed.has(one) && !removed.has(one))) {
+      expect(await push(id)).toEqual({ id, duplicate: true });
+    }
+  }
+  async function operate() {
+    const [call, state] = pick(['retry', 'dead'], ['retry', 'delayed'], ['remove', 'dead'], ['cancel', 'active']);
+    const id = pick(undefined, ...(await orders.list(state)).jobs)?.id;
+    if (id !== undefined && (await orders[call](id)) && call !== 'retry') removed.add(id);
+  }
+  const rule = () => pick(null, { maxCount: below(4) }, { maxCount: below(4), maxAgeMs: retentionMs });
+  const retain = () => orders.setRetention({ completed: rule(), dead: rule() }).catch(unlessFull);
+  const replace = async () => {
+    const worker = pick(...workers);
+    await worker[pick('stop', 'crash')]();
+    worker.restart();
+    work(worker);
+  };
+  const fillOrFree = async () => {
+    isFilled = !isFilled;
+    if (!isFilled) return kv.deleteAll({ prefix: 'cache/' });
+    for (let i = 0; await kv.set(`cache/${i}`, 'x'.repeat(10_000)).then(Boolean, () => false); i++);
+  };
+  const events = [pushNew, pushNew, pushNew, repeat, operate, operate, () => orders.retryAll(), retain, replace];
+  for (const _ of range(10)) await pushNew();
+  for (const _ of range(60)) {
+    await pick(...events, fillOrFree)();
+    await advance(below(3_000));
+    mostHeld = Math.max(mostHeld, (await orders.status()).heldJobs ?? 0);
+  }
+  isHealthy = true;
+  for (const _ of range(3)) await advance(100_000).then(() => orders.retryAll());
+  await repeat([...pushed.keys()]);
+  await advance(100_000);
+
+  const ended = new Set<string>();
+  for (const { type, id } of seen) {
+    if (type === 'completed' || type === 'removed' || type === 'cancelled') ended.add(id);
+    if (type !== 'active' || pushed.get(id) === undefined) continue;
+    const [first] = [...pushed].find(([other, group]) => group === pushed.get(id) && !ended.has(other))!;
+    expect(id).toBe(first);
+  }
+  expect([...pushed].filter(([id, group]) => group !== undefined && !ended.has(id))).toEqual([]);
+  expect(mostHeld).toBeGreaterThan(0);
 });

@@ -1,5 +1,7 @@
+import { RaftError } from '@raft/core';
 import { expect, it } from 'vitest';
 import { times } from '../../../../../tooling/vitest/lists.ts';
+import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../../src/index.ts';
 import { alone, mortalKv, quiet } from '../../support/queues.ts';
@@ -40,3 +42,36 @@ it.each([
     expect(await one.jobs.get(id)).toMatchObject({ state: 'dead', attempt: 102, failures: 2 });
   },
 );
+
+it.each([
+  ['40 jobs', 40, (error) => error],
+  ['300 jobs that throw it as a cause', 300, (cause) => new Error('not paid', { cause })],
+])('a healthy job behind %s, which lose every conflict, waits for one run of each', async (_, count, wrap) => {
+  await using one = await alone();
+  const losing = async (tx) => {
+    await add(1)(tx);
+    await after(4_000);
+    await one.kv.txn({ then: [{ type: 'increment', key: 'total', by: 1 }] });
+  };
+  await one.jobs.pushMany([...times(count, (i) => i), 'healthy']);
+  const started = [];
+  const handler = (job) => {
+    started.push(job.value);
+    return job.value === 'healthy' || job.transact(losing).catch((error) => Promise.reject(wrap(error)));
+  };
+  await using _worker = one.jobs.work(handler, { concurrency: 10, ...quiet });
+  await after((count / 10 + 1) * 35_000);
+  expect(started.indexOf('healthy')).toBe(count);
+  expect(await one.jobs.status()).toMatchObject({ dead: 0, failures: 0 });
+});
+
+it.each([
+  [9, 'loser'],
+  [10, 'healthy'],
+])("in the map's version %i, the next job after a nack for conflicts is the %s one", async (version, next) => {
+  const jobs = queue(new LoneMap({ version }).kv, 'q');
+  const error = new RaftError('RAFT_TIMEOUT', 'lost', { details: { conflicts: 3 } });
+  await jobs.pushMany(['loser', 'healthy']);
+  expect(await (await jobs.take()).nack({ error })).toBe(true);
+  expect((await jobs.take()).value).toBe(next);
+});

@@ -84,6 +84,7 @@ export function queueStepProblem(step: Fields): Problem {
   const version = queueVersionOf(step);
   const newer = (...names: string[]): string[] => (version >= since.jobControls ? names : []);
   const ofStop = version >= since.crashReports ? ['isCrash'] : version === since.suspects ? ['isEarly'] : [];
+  const ofContention = version >= since.contendedJobs ? ['isContended'] : [];
   const action = step.action as KvQueueAction['action'];
   switch (action) {
     case 'claim':
@@ -102,7 +103,7 @@ export function queueStepProblem(step: Fields): Problem {
     case 'nack':
     case 'release':
       return (
-        only('id', 'token', 'delayMs', 'error', ...newer('isFinal'), ...ofStop) ??
+        only('id', 'token', 'delayMs', 'error', ...newer('isFinal'), ...ofStop, ...ofContention) ??
         choiceProblem('isFinal', step.isFinal, [true, false]) ??
         deliveryProblem(step) ??
         optionalIntegerProblem('delayMs', step.delayMs, 0, 10 * maxDelayMs) ??

@@ -1,12 +1,14 @@
 import { keyAfter } from '../../store/key-range.js';
 import type { KvRecord } from '../../store/record.js';
 import { flatCopy, flatKey } from '../../tree/flat-key.js';
+import { since } from '../../versions.js';
 import { deferredCostOf, jobCostOf, longErrorCostOf, sideCostOf, usedCostOf, valueCostOf } from './cost.js';
+import { GroupIndex } from './group-index.js';
 import { maxPriority } from './job-options.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import { isCount, type Meta, metaOf, noMeta } from './records.js';
 import { Sorted } from './sorted.js';
-import type { KvJobState } from './types.js';
+import type { KvJobState, Versioned } from './types.js';
 
 /** The in-memory state of one job, derived from its keys. */
 export class Job {
@@ -83,8 +85,7 @@ export class JobIndex {
   readonly suspects = new Sorted<Job>();
   /** Jobs without a value whose other keys are left, as after the acknowledgement of a worker of version 2. */
   readonly orphans = new Sorted<Job>();
-  /** Unfinished jobs by group, an active one first, and then by id. */
-  readonly #byGroup = new Sorted<Job>();
+  readonly groups = new GroupIndex();
   /** The keys of these two indexes begin with a JSON-quoted name, so a prefix search never matches a longer name. */
   readonly #byDedupeKey = new Sorted<Job>();
   readonly #byOwnId = new Sorted<Job>();
@@ -92,6 +93,8 @@ export class JobIndex {
   readonly parked = new Sorted<Job>();
   /** Dead letters, the oldest first. */
   readonly byDeath = new Sorted<Job>();
+  /** Those of them that a retention may delete. Deleting one that holds up its group would let the others overtake it. */
+  readonly expirable = new Sorted<Job>();
 
   /**
    * Totals over all jobs, for the quota (see `cost.ts`). `bytes` is their full cost. `deferredBytes` is the part that
@@ -102,7 +105,14 @@ export class JobIndex {
   usedBytes = 0;
   longErrorBytes = 0;
 
-  constructor(readonly keyCost: number) {}
+  readonly #map: Versioned;
+
+  constructor(
+    readonly keyCost: number,
+    map: Versioned,
+  ) {
+    this.#map = map;
+  }
 
   get(id: string): Job | undefined {
     return this.#byId.get(id);
@@ -157,11 +167,6 @@ export class JobIndex {
     return job?.state === undefined ? undefined : job;
   }
 
-  /** The job of the group that runs, or runs next. */
-  headOf(group: string): Job | undefined {
-    return this.#byGroup.firstWith(JSON.stringify(group));
-  }
-
   /** Updates the index after the key `folder/id` was written or deleted. `folder` is one of `jobFolders`. */
   changed(folder: string, id: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     let job = this.#byId.get(id);
@@ -214,7 +219,11 @@ export class JobIndex {
     if (job.isParked) this.parked.toggle(flatKey(sortable(meta.parkedAt!), id), job, isPresent);
     if (meta.id !== undefined) this.#byOwnId.toggle(flatKey(JSON.stringify(meta.id), id), job, isPresent);
     if (state === 'dead') {
-      this.byDeath.toggle(flatKey(sortable(meta.diedAt ?? 0), id), job, isPresent);
+      const key = flatKey(sortable(meta.diedAt ?? 0), id);
+      this.byDeath.toggle(key, job, isPresent);
+      const holds = meta.holdsGroup === true && this.#map.version >= since.heldGroups;
+      if (holds && meta.group !== undefined) this.#placeInGroup(job, meta.group, isPresent);
+      else this.expirable.toggle(key, job, isPresent);
       return;
     }
     if (meta.dedupeKey !== undefined) {
@@ -225,10 +234,9 @@ export class JobIndex {
   }
 
   #placeInGroup(job: Job, group: string, isPresent: boolean): void {
-    const head = this.headOf(group);
-    const isRunning = job.state === 'active' || job.isAborting;
-    this.#byGroup.toggle(flatKey(JSON.stringify(group) + (isRunning ? 0 : 1), job.id), job, isPresent);
-    const nextHead = this.headOf(group);
+    const head = this.groups.headOf(group);
+    this.groups.place(job, group, isPresent);
+    const nextHead = this.groups.headOf(group);
     if (nextHead === head) return;
     this.#setReady(head, false);
     this.#setReady(nextHead, true);

@@ -12,8 +12,9 @@
  *     claims/ID    who has it, with a lease. Workers of version 2 write a string, and `false` to delay the next
  *                  delivery.
  *     progress/ID  what its handler has last reported
- *     results/ID   the record of a completed job, or `ID-id` once only its custom id is left. The other keys there
- *                  are short-lived notices:
+ *     results/ID   the record of a completed job, or `ID-id` once its result is evicted. `ID-completed` and `ID-dead`
+ *                  keep the custom id of a job that a retention's count has deleted. The other keys there are
+ *                  short-lived notices:
  *                    ID-ended  the outcome of a job that leaves no record
  *                    abort-ID  tells the worker that an active job is gone
  *                    removed   tells clients of version 3 that some job was removed
@@ -21,6 +22,7 @@
  *     schedules/S, schedule-values/S   a schedule, and the value of its jobs
  *     retention    for how long completed and dead jobs are kept, and how many were evicted earlier
  *     keep         the longest `keepResultsMs` of the recent pushers, with a lease
+ *     ordering     whether groups skip their dead letters. Clients write it, so they can do so during an upgrade.
  *     waiters/W    an idle worker. It is woken by a change of that key.
  *     settings     pause and limits
  *     window       the recent claims, while there is a rate limit
@@ -40,11 +42,18 @@ export type ValueFolder = (typeof valueFolders)[number];
 export const jobFolders: readonly string[] = [...valueFolders, 'meta', 'attempts', 'claims', 'progress'];
 
 export const idSuffix = '-id';
-/** Whether a key under `results/` holds a completed job's record. The other keys there are short-lived notices. */
+/** Whether a key under `results/` holds a completed job's record. */
 export const isRecordName = (name: string): boolean => /^\d{16}(?:-id)?$/.test(name);
+
+export type FinishedState = 'completed' | 'dead';
+/** For a key under `results/` that keeps only a custom id, the state in which its job has ended. */
+export const keptIdStateOf = (name: string): FinishedState | undefined =>
+  /^\d{16}-(completed|dead)$/.exec(name)?.[1] as FinishedState | undefined;
 
 /** @internal */
 export const keepWishKey = 'keep';
+/** @internal */
+export const orderingKey = 'ordering';
 
 export const abortPrefix = 'abort-';
 export const removalMarker = 'removed';

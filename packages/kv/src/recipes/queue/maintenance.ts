@@ -42,6 +42,9 @@ class Maintenance {
     const editor = new QueueEditor(this.#host, queue, this.#moment);
     const { orphans } = queue.jobs;
     for (; orphans.size > 0 && this.hasTime; this.#steps++) editor.erase(orphans.first()![1]);
+    for (; queue.holderToSkip !== undefined && this.hasTime; this.#steps++) {
+      editor.setMeta(queue.holderToSkip.id, { holdsGroup: undefined });
+    }
     // Enforce the retention here too, so that a busy queue needs no wake-ups for it.
     if (queue.retention !== noRetention) this.#expire(editor);
     const { awake } = queue;

@@ -4,7 +4,7 @@ import { since } from '../../versions.js';
 import { roomOf } from './claims.js';
 import type { QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
-import { completedName } from './outcomes.js';
+import { finishedName } from './outcomes.js';
 import { type Meta, noSettings } from './records.js';
 import type { Action, KvQueueResult } from './types.js';
 
@@ -67,9 +67,9 @@ export function remove(editor: QueueEditor, id: string): boolean {
     editor.host.rules.jobs.remove(editor, job, 'removed');
     return true;
   }
-  // Remove a completed job's record only by a caller-chosen id, to free that id. For generated ids, programs of earlier
+  // Remove a finished job's record only by a caller-chosen id, to free that id. For generated ids, programs of earlier
   // releases rely on `true` meaning that the job had not completed.
-  const name = completedName(editor.queue, id, (path) => editor.get(path));
+  const name = finishedName(editor.queue, id, (path) => editor.get(path));
   if (name === undefined || name === id) return false;
   editor.evict({ name });
   return true;
@@ -78,12 +78,15 @@ export function remove(editor: QueueEditor, id: string): boolean {
 export function removeAll(editor: QueueEditor, { state }: Action<'removeAll'>): KvQueueResult {
   const { jobs, results } = editor.queue;
   const all = state === 'completed' ? results.completed : jobs.byState[state];
-  const count = jobsOfBulkStep(editor, all.size);
+  const ids = state === 'completed' || state === 'dead' ? results.keptIds[state].byAge : undefined;
+  const left = (): number => all.size + (ids?.size ?? 0);
+  const count = jobsOfBulkStep(editor, left());
   for (let i = 0; i < count; i++) {
-    if (state === 'completed') editor.delete(`results/${results.completed.first()![1].name}`);
+    if (all.size === 0) editor.delete(`results/${ids!.first()![1].name}`);
+    else if (state === 'completed') editor.delete(`results/${results.completed.first()![1].name}`);
     else editor.host.rules.jobs.remove(editor, jobs.byState[state].first()![1], 'removed');
   }
-  return { count, left: all.size };
+  return { count, left: left() };
 }
 
 export function retain(editor: QueueEditor, step: Action<'retain'>): KvQueueResult {

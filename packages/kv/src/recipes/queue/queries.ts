@@ -8,8 +8,8 @@ import { isContenderKey, namespaceLength, recipeName } from '../layout.js';
 import { activityOf } from './activity.js';
 import type { Job } from './job-index.js';
 import type { WithOptionsOf } from './job-options.js';
-import { queuePrefix, queuesPrefix } from './layout.js';
-import { completedName } from './outcomes.js';
+import { keptIdStateOf, queuePrefix, queuesPrefix } from './layout.js';
+import { finishedName } from './outcomes.js';
 import { QueueIndex } from './queue-index.js';
 import type { Queues } from './queues.js';
 import { countOf, progressOf, scheduleOf, stopsOf, workerOf } from './records.js';
@@ -37,7 +37,7 @@ export function answerQueue(
   const named = (asked: InNamespace & { readonly queue: string }): QueueIndex => {
     const prefix = queuePrefix(asked);
     guard?.prefix('read', prefix);
-    return map.queues.byPrefix.get(prefix) ?? new QueueIndex(prefix);
+    return map.queues.byPrefix.get(prefix) ?? new QueueIndex(prefix, map.store);
   };
   switch (query.read) {
     case 'version':
@@ -89,8 +89,8 @@ export function answerQueue(
     }
     case 'completed': {
       const queue = named(query);
-      const name = completedName(queue, query.id, (path) => map.store.tree.peek().get(queue.prefix + path));
-      return name === undefined ? null : completedOf(map, queue, name);
+      const name = finishedName(queue, query.id, (path) => map.store.tree.peek().get(queue.prefix + path));
+      return name === undefined || keptIdStateOf(name) === 'dead' ? null : completedOf(map, queue, name);
     }
     case 'schedule':
       return scheduleInfoOf(map, named(query), query.id);
@@ -121,6 +121,7 @@ export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number)
   const { waiting, delayed, active, dead } = queue.jobs.byState;
   const { paused, concurrency, rate } = queue.settings;
   const { completed, dead: deadRule } = queue.retention;
+  const { heldJobs } = queue.jobs.groups;
   const oldest = waiting.first()?.[1];
   const since = oldest && queues.dates.dateOf(oldest.meta.since ?? Number(oldest.id));
   return {
@@ -137,6 +138,8 @@ export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number)
     limits: { concurrency, rate: rate && { ...rate } },
     idleWorkers: queue.idleWorkers,
     ...(queue.pausedWorkers > 0 && { pausedWorkers: queue.pausedWorkers }),
+    ...(heldJobs > 0 && { heldJobs }),
+    ...(queue.skipsDeadLetters && { skipsDeadLetters: true }),
     failures: queue.failures,
     oldestAgeMs: Math.max(0, Math.round(now - (since ?? now))),
   };
@@ -270,13 +273,14 @@ function infoOf(map: QueriedMap, queue: QueueIndex, job: Job): KvJobInfo {
       progress,
       schedule,
       stops: stopsOf(meta).stops || undefined,
+      heldJobs: queue.jobs.groups.heldBy(job),
     } satisfies WithOptionsOf<'info', 'id' | 'priority'>),
   };
   return withValue(fields, recordOf(map, queue, job.folder!, job)!);
 }
 
 function blockerOf({ jobs }: QueueIndex, { id, state, meta }: Job): Pick<KvJobInfo, 'blockedBy'> {
-  const head = state === 'waiting' && meta.group !== undefined ? jobs.headOf(meta.group) : undefined;
+  const head = state === 'waiting' && meta.group !== undefined ? jobs.groups.headOf(meta.group) : undefined;
   return head === undefined || head.id === id ? {} : { blockedBy: head.meta.id ?? head.id };
 }
 

@@ -1,6 +1,8 @@
 import type { Account } from '../../quota.js';
 import type { KvRecord } from '../../store/record.js';
 import { flatCopy } from '../../tree/flat-key.js';
+import { since } from '../../versions.js';
+import { namespaceLength } from '../layout.js';
 import { SequenceDates } from './dates.js';
 import { queuesPrefix, sortable } from './layout.js';
 import { QueueIndex } from './queue-index.js';
@@ -36,7 +38,8 @@ export class Queues {
   /** The sum of `QueueIndex.freeableBytes` over all queues. */
   freeableBytes = 0;
   readonly #account: Account;
-  #version = 1;
+  /** Shared with the indexes of all queues. */
+  readonly #map = { version: 1 };
   #last: QueueIndex | undefined;
 
   constructor(account: Account) {
@@ -49,14 +52,24 @@ export class Queues {
    */
   countAt(version: number): void {
     Object.assign(this.#account, this.accountAt(version));
-    this.#version = version;
+    this.#map.version = version;
+  }
+
+  /** Like `countAt`, for a map that has keys. Those that the new version reads differently are indexed again. */
+  upgrade(version: number, get: (key: string) => KvRecord | undefined): void {
+    const isCrossed = this.#map.version < since.heldGroups && version >= since.heldGroups;
+    const keys = isCrossed ? [...this.byPrefix.entries()].flatMap(([, queue]) => [...queue.keysOfVersion10()]) : [];
+    for (const key of keys) this.replace(key, namespaceLength(key), get(key), undefined);
+    this.countAt(version);
+    for (const key of keys) this.replace(key, namespaceLength(key), undefined, get(key));
+    this.flush();
   }
 
   /** Computes the map's memory usage by the rules of the given application version. */
   accountAt(version: number): Account {
     const account = { ...this.#account };
     for (const [, queue] of this.byPrefix.entries('')) {
-      queue.charge(account, -1, this.#version);
+      queue.charge(account, -1, this.#map.version);
       queue.charge(account, 1, version);
     }
     return account;
@@ -80,7 +93,7 @@ export class Queues {
   open(prefix: string): QueueIndex {
     let queue = this.#last?.prefix === prefix ? this.#last : this.byPrefix.get(prefix);
     if (queue === undefined) {
-      queue = new QueueIndex(flatCopy(prefix));
+      queue = new QueueIndex(flatCopy(prefix), this.#map);
       this.byPrefix.toggle(queue.prefix, queue, true);
     }
     this.touched.add(queue);
@@ -97,11 +110,11 @@ export class Queues {
     const end = key.indexOf('/', at + queuesPrefix.length) + 1;
     if (end <= at + queuesPrefix.length + 1) return false;
     const queue = this.open(key.slice(0, end));
-    queue.charge(this.#account, -1, this.#version);
+    queue.charge(this.#account, -1, this.#map.version);
     this.freeableBytes -= queue.freeableBytes;
     queue.changed(key, previous, record);
     this.freeableBytes += queue.freeableBytes;
-    queue.charge(this.#account, 1, this.#version);
+    queue.charge(this.#account, 1, this.#map.version);
     this.byResults.update(queue);
     this.byExpendable.update(queue);
     this.byUnretained.update(queue);

@@ -56,6 +56,8 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly room?: number | undefined;
   /** The elapsed time at which the job became a dead letter. */
   readonly diedAt?: number | undefined;
+  /** While the job is a dead letter, its group waits for it. Those that died before application version 10 lack this. */
+  readonly holdsGroup?: true | undefined;
   /** The transition that wrote this value, for watchers. */
   readonly event?: 'failed' | 'stalled' | 'released' | 'removed' | undefined;
   /** The schedule that has pushed the job, and for which date. */

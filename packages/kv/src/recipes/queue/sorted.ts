@@ -38,6 +38,12 @@ export class Sorted<V> {
     return this.#tree?.peek().entriesBefore(end) ?? [].values();
   }
 
+  /** Counts the keys from `start` on that come before `end`. */
+  countBetween(start: string, end: string): number {
+    const view = this.#tree?.peek();
+    return view === undefined ? 0 : view.rank((key) => key < end) - view.rank((key) => key < start);
+  }
+
   /** Counts the leading values for which `isBefore` holds, by bisection. */
   rank(isBefore: (value: V) => boolean): number {
     // `rank` also passes the separators of inner nodes, whose keys may have been deleted. Use the next key that exists.

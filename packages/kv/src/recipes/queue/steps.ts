@@ -54,7 +54,7 @@ export function acknowledgeable({ jobs }: QueueIndex, { id, token }: Delivery): 
   if (job?.state === undefined || job.claim !== 'none' || token > job.token) return undefined;
   const { ended = 0, group } = job.meta;
   // A grouped job must still be first in its group. Otherwise its effects would be applied out of order.
-  return token > ended && (group === undefined || jobs.headOf(group) === job) ? job : undefined;
+  return token > ended && (group === undefined || jobs.groups.headOf(group) === job) ? job : undefined;
 }
 
 function runOnDelivery(

@@ -6,12 +6,14 @@
  * The results of commands depend on this file, so it must behave equally in every release that has application version
  * 7. Versions 4 to 6 share the parts that their files in `legacy/` do not replace.
  */
+import { since } from '../../versions.js';
 import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEditor } from './editor.js';
 import { evictResults, shrinkResults } from './eviction.js';
 import type { Job } from './job-index.js';
 import { factsOf, recordCompletion, recordRemoval } from './outcomes.js';
 import { needsRoom, parkingOf, unparkAfter } from './parking.js';
 import { type Meta, stopsOf } from './records.js';
+import { expire } from './retention.js';
 import type { Action } from './types.js';
 
 type Requeue = Action<'fail' | 'nack' | 'release'>;
@@ -71,17 +73,14 @@ export const jobTransitions: JobRules = {
     editor.deleteValues(job);
   },
 
-  mayRetry: ({ jobs }, { meta: { dedupeKey } }) =>
-    dedupeKey === undefined || jobs.withDedupeKey(dedupeKey) === undefined,
-
-  expire(editor) {
-    const { queue, now } = editor;
-    if (queue.noticeExpiry <= now) editor.evict(queue.results.notices.first()![1]);
-    else if (queue.completedExpiry <= now) editor.evict(queue.nextRecordToExpire!);
-    else if (queue.deadExpiry <= now) editor.erase(queue.jobs.byDeath.first()![1]);
-    else return false;
-    return true;
+  mayRetry({ jobs }, job) {
+    const { dedupeKey } = job.meta;
+    // The job with the same key may be waiting behind this dead letter, and then neither could ever run.
+    if (jobs.groups.heldBy(job) !== undefined) return true;
+    return dedupeKey === undefined || jobs.withDedupeKey(dedupeKey) === undefined;
   },
+
+  expire,
 
   shrinkResults,
 
@@ -134,6 +133,8 @@ export function requeue(editor: QueueEditor, job: Job, step: Requeue, marks?: Me
     failures: isFailure ? plusOne(failures) : failures,
     ...((isFailure || error !== undefined) && editor.failure(error ?? 'its worker gave the job back')),
     ...marks,
+    // Such a run costs no attempt, so a few of these jobs could otherwise take every slot for hours.
+    ...(step.isContended && { behind: editor.store.nextSequence(editor.moment.clusterTime) }),
   };
   editor.unclaim(job);
   if (isFailure) editor.put('failures', String(editor.queue.failures + 1));
@@ -221,6 +222,8 @@ function delayOf(job: Job, { action, delayMs }: Requeue, { failures, nacks = 0 }
 }
 
 function kill(editor: QueueEditor, job: Job, changes: Meta): void {
-  editor.setMeta(job.id, { ...changes, diedAt: Math.floor(editor.now) });
+  const holdsGroup = (job.meta.group !== undefined && !editor.queue.skipsDeadLetters) || undefined;
+  const mark = editor.store.version >= since.heldGroups && { holdsGroup };
+  editor.setMeta(job.id, { ...changes, diedAt: Math.floor(editor.now), ...mark });
   editor.move(job, 'dead');
 }

@@ -19,6 +19,11 @@ export interface KvBackoff {
   readonly jitter?: number | undefined;
 }
 
+/** The application version by which the indexes read the keys. */
+export interface Versioned {
+  readonly version: number;
+}
+
 export interface InNamespace {
   /** The whole prefix of the queue's namespace. Default: that of the client. */
   readonly namespace?: string | undefined;
@@ -152,6 +157,8 @@ export type KvQueueAction =
       readonly error?: string | undefined;
       /** Uses up all attempts. */
       readonly isFinal?: boolean | undefined;
+      /** From application version 10: the run's transaction has timed out by conflicts, or while it waited for others. */
+      readonly isContended?: true | undefined;
       /** The worker has begun to shut down soon after the run began. */
       readonly isEarly?: true | undefined;
       /** From application version 6, which ignores `isEarly`: the shutdown follows an uncaught exception. */
@@ -245,6 +252,8 @@ export interface KvQueueStatus extends Readonly<Record<KvJobState, number>> {
   readonly evicted?: KvEvictions;
   readonly idleWorkers: number;
   readonly pausedWorkers?: number;
+  readonly heldJobs?: number;
+  readonly skipsDeadLetters?: true;
   readonly failures: number;
   readonly oldestAgeMs: number;
 }
@@ -266,6 +275,7 @@ export interface KvJobInfo<V = unknown> {
   readonly dueAt?: number;
   readonly failedAt?: number;
   readonly blockedBy?: string;
+  readonly heldJobs?: number;
 }
 
 /**

@@ -5,6 +5,7 @@ import { optionsVersionOf } from './job-options.js';
 export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);
 
 const version4Actions: readonly unknown[] = ['cancel', 'excuse', 'progress', 'retain', 'schedule', 'unschedule'];
+const requeueActions: readonly unknown[] = ['fail', 'nack', 'release'];
 
 /** The application version that a step or condition of a queue needs. The item may be malformed. */
 export function queueVersionOf(item: object): 3 | 4 | 5 | 6 {
@@ -12,6 +13,7 @@ export function queueVersionOf(item: object): 3 | 4 | 5 | 6 {
   // The type of the result is frozen, hence the casts. Its callers only compare it with a version.
   if (step.type === 'push') return pushVersionOf(step) as 3 | 4 | 5;
   if (step.action === 'schedule') return Math.max(since.jobControls, optionsVersionOf(Object(step.job))) as 4;
+  if (step.isContended === true && requeueActions.includes(step.action)) return since.contendedJobs as 6;
   if (step.type === 'queue' && step.isCrash === true && (step.action === 'release' || step.action === 'excuse')) {
     return since.crashReports;
   }

@@ -124,15 +124,18 @@ it("removing a queue's rate limit and setting it again resets the count of recen
   expect(await map.claim()).toHaveLength(1);
 });
 
-it.each([{ maxCount: 0 }, { maxAgeMs: 0 }])('the retention %j frees a custom id at once', async (completed) => {
-  const map = new QueueMap();
-  await map.run('retain', { completed });
-  await map.push({ id: 'a' });
-  const [{ id }] = await map.claim();
-  await map.run('ack', { id, token: map.index });
-  await map.push({ id: 'a' });
-  expect(map.query('status')).toMatchObject({ waiting: 1, completed: 0 });
-});
+it.each([{ maxAgeMs: 0, maxCount: 5 }, { maxAgeMs: 0 }])(
+  'the retention %j frees a custom id at once',
+  async (completed) => {
+    const map = new QueueMap();
+    await map.run('retain', { completed });
+    await map.push({ id: 'a' });
+    const [{ id }] = await map.claim();
+    await map.run('ack', { id, token: map.index });
+    await map.push({ id: 'a' });
+    expect(map.query('status')).toMatchObject({ waiting: 1, completed: 0 });
+  },
+);
 
 it.each([
   ['meta/0000000000000001', { priority: 1, failures: -1 }],
