@@ -472,7 +472,7 @@ importers:
     devDependencies:
       '@keyv/test-suite':
         specifier: ^2.1.2
-        version: 2.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(keyv@5.6.0)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
+        version: 2.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(keyv@6.3.0)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
       '@raft/coordination':
         specifier: workspace:*
         version: link:../coordination
@@ -492,8 +492,8 @@ importers:
         specifier: ^1.19.0
         version: 1.19.0
       cache-manager:
-        specifier: ^7.2.12
-        version: 7.2.12
+        specifier: ^8.0.1
+        version: 8.0.1
       express:
         specifier: ^5.3.0
         version: 5.3.0(supports-color@7.2.0)
@@ -504,8 +504,11 @@ importers:
         specifier: ^1.19.0
         version: 1.19.0(supports-color@7.2.0)
       keyv:
-        specifier: ^5.6.0
-        version: 5.6.0
+        specifier: ^6.3.0
+        version: 6.3.0
+      keyv-5:
+        specifier: npm:keyv@^5.6.0
+        version: keyv@5.6.0
       keyv-6:
         specifier: npm:keyv@^6.3.0
         version: keyv@6.3.0
@@ -1874,8 +1877,9 @@ packages:
   '@borewit/text-codec@1.0.0':
     resolution: {integrity: sha512-pUdMADLizaWPvHsfdzbbOSjVwUoc6giqbMJlqXKNfWL9BlZ6ylKVDtHyb+AexhtlweGIsbobALKvhaBqbcq7fA==}
 
-  '@cacheable/utils@2.5.2':
-    resolution: {integrity: sha512-tg+/fHidqcD3cDa1n3CzrGjCVL9UzxP4UORvMgNtR1qSa3k95v8qkD3JfigHJwkoyec3ewI4pDlSIvWbs709pQ==}
+  '@cacheable/utils@4.0.0':
+    resolution: {integrity: sha512-fwvwifzTrnYAD28wkDq2SvLia6I0TVuSXf8KOluffpB3j7qbeaY8xtKs3p1gY9gqGeLNkjvkJNRNN1DaQLhJkQ==}
+    engines: {node: '>=22.19.0'}
 
   '@changesets/apply-release-plan@8.2.0':
     resolution: {integrity: sha512-ZtItaDXkswepcTn4U8smOs66iRvsIzqhTLAe3YmMA7rgmqr2DYsIFk83PZP8mbjGRtDQS8FQLskYwle17VLA7A==}
@@ -3843,8 +3847,9 @@ packages:
     resolution: {integrity: sha512-8zc+h51HxpodKsA7L4PpBNd+9qlrfuUcyUDE5a793BJfN4NZgwk7v9NmrY3ptZ+Sk0+ToigxSzkb47AsEgyizw==}
     engines: {node: '>=20.19.0'}
 
-  cache-manager@7.2.12:
-    resolution: {integrity: sha512-glz4pNLt93aUmwcxknVym30tFNYwje1uHr0C1dFvUKRzUxcBDQfBpQ0mn1M9ZWAWbPxNFp4cJr8kXIxomaubOw==}
+  cache-manager@8.0.1:
+    resolution: {integrity: sha512-CyWszjPVA11VB7W/kY3jpuiVL7EsRiXkQuKiQhCLMU5VuKunYQ7AxLJUFAoS9mJiXHQmWanH/mnWVxEaveQ04Q==}
+    engines: {node: '>=22.19.0'}
 
   call-bind-apply-helpers@1.0.2:
     resolution: {integrity: sha512-Sp1ablJ0ivDkSzjcaJdxEunN5/XvksFJ2sMBFfq6x0ryhQV/2b/KwFe21cMpmHtPOSij8K99/wSfoEuTObmuMQ==}
@@ -4553,8 +4558,8 @@ packages:
     resolution: {integrity: sha512-NqADB8VjPFLM2V0VvHUewwwsw0ZWBaIdgo+ieHtK3hasLz4qeCRjYcqfB6AQrBggRKppKF8L52/VqdVsO47Dlw==}
     engines: {node: '>= 0.4'}
 
-  hashery@3.0.6:
-    resolution: {integrity: sha512-o5cIFPKDvcNbz8gjVfiguXhjnByXuEPLT3c39hsxD59sLA/6odMTRQNT2DFskAo/i8URfwLZfnqJG1xjVCBi+Q==}
+  hashery@4.0.0:
+    resolution: {integrity: sha512-/Uxu9vsULpETPJZTCmFiqeUorO3VABIduylaN+8d+duv+WL03+F6e8D/NOYDKrWORXWlCsH3rk05lx3vtCFl9g==}
     engines: {node: '>=22.18'}
 
   hasown@2.0.4:
@@ -6860,10 +6865,10 @@ snapshots:
 
   '@borewit/text-codec@1.0.0': {}
 
-  '@cacheable/utils@2.5.2':
+  '@cacheable/utils@4.0.0':
     dependencies:
-      hashery: 3.0.6
-      keyv: 5.6.0
+      hashery: 4.0.0
+      keyv: 6.3.0
 
   '@changesets/apply-release-plan@8.2.0':
     dependencies:
@@ -7354,11 +7359,11 @@ snapshots:
 
   '@keyv/serialize@1.1.1': {}
 
-  '@keyv/test-suite@2.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(keyv@5.6.0)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))':
+  '@keyv/test-suite@2.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(keyv@6.3.0)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))':
     dependencies:
       bignumber.js: 9.3.1
       json-bigint: 1.0.0
-      keyv: 5.6.0
+      keyv: 6.3.0
       timekeeper: 2.3.1
       vitest: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
     transitivePeerDependencies:
@@ -8750,10 +8755,11 @@ snapshots:
 
   cac@7.1.1: {}
 
-  cache-manager@7.2.12:
+  cache-manager@8.0.1:
     dependencies:
-      '@cacheable/utils': 2.5.2
-      keyv: 5.6.0
+      '@cacheable/utils': 4.0.0
+      hookified: 3.3.1
+      keyv: 6.3.0
 
   call-bind-apply-helpers@1.0.2:
     dependencies:
@@ -9534,7 +9540,7 @@ snapshots:
     dependencies:
       has-symbols: 1.1.0
 
-  hashery@3.0.6:
+  hashery@4.0.0:
     dependencies:
       hookified: 3.3.1
 

@@ -1,10 +1,8 @@
-/** What Keyv 6 puts between a namespace and a key, for a store that has no `namespace` property. */
-const separator = '::';
+import { invalidArgument } from '@raft/base/helpers';
 
 /**
- * Finds the namespace of a key when several Keyv instances share a store, whose `namespace` property each overwrites.
- * Keyv 5 also writes `NAMESPACE:` before each key. Keyv 6 does the like only if the store lacks that property, so it is
- * hidden from all but the first.
+ * Keeps apart the Keyv instances that share a store, whose `namespace` property each overwrites. Keyv 5 also writes
+ * `NAMESPACE:` before each key. Keyv 6 does not, so its instances can share a store only if none has a namespace.
  */
 export class KeyvNamespaces {
   current: string | undefined;
@@ -12,12 +10,16 @@ export class KeyvNamespaces {
   readonly known = new Set<string>();
   #version6Instances = 0;
 
-  /** Returns the store as Keyv is to see it. */
+  /** Returns the store as Keyv is to see it. A new Keyv 6 tests for the property, and then sets it if it has a namespace. */
   observe<T extends object>(store: T): T {
     return new Proxy(store, {
-      has: (target, name) => (name === 'namespace' ? this.#version6Instances++ === 0 : name in target),
+      has: (target, name) => {
+        if (name === 'namespace' && this.#version6Instances++ > 0 && this.current) throw sharedStore();
+        return name in target;
+      },
       set: (target, name, value) => {
         if (name === 'namespace') {
+          if (this.#version6Instances > 1 && value) throw sharedStore();
           this.current = value;
           this.known.add(value ?? '');
         }
@@ -30,16 +32,15 @@ export class KeyvNamespaces {
     return this.#version6Instances > 0;
   }
 
-  /** Where a store of its own would have the key. */
-  placeOf(key: string): readonly [namespace: string, name: string] {
-    const at = this.#version6Instances > 1 ? key.indexOf(separator) : -1;
-    if (at > 0) return [key.slice(0, at), key.slice(at + separator.length)];
+  /** The namespace in which a store of its own would have the key. */
+  namespaceOf(key: string): string {
     const matches = this.isVersion6 ? [] : [...this.known].filter((name) => key.startsWith(`${name}:`));
-    return [matches.sort().at(-1) ?? this.current ?? '', key];
+    return matches.sort().at(-1) ?? this.current ?? '';
   }
+}
 
-  /** What Keyv expects before the listed keys of a namespace. */
-  prefixOf(namespace: string | undefined): string {
-    return this.#version6Instances > 1 && namespace && namespace !== this.current ? namespace + separator : '';
-  }
+function sharedStore(): Error {
+  return invalidArgument(
+    'another Keyv already uses this store, which could not keep their namespaces apart. Give each Keyv its own new KeyvRaft(kv), where it finds its keys as before',
+  );
 }

@@ -2,7 +2,7 @@ import { createTestCluster } from '@raft/node/testing';
 import { createCache } from 'cache-manager';
 import { rateLimit } from 'express-rate-limit';
 import Keyv from 'keyv';
-import { Keyv as Keyv6 } from 'keyv-6';
+import { Keyv as Keyv5 } from 'keyv-5';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RaftRateLimitStore } from '../src/express-rate-limit.ts';
 import { RaftSessionStore } from '../src/express-session.ts';
@@ -94,9 +94,21 @@ describe('a cache', () => {
     expect(warnings()).toEqual([expect.stringContaining('the old value')]);
   });
 
+  it('throws a failed call of Keyv 6 without a listener, while cache-manager only emits it on the Keyv', async () => {
+    const { kv, inOutage } = await setUp();
+    const keyv = new Keyv({ store: new KeyvRaft(kv) });
+    const thrown = await inOutage(() => Promise.allSettled([keyv.get('k'), keyv.set('k', 1)]));
+    expect(thrown).toMatchObject(Array(2).fill({ reason: { code: 'RAFT_CONNECTION_FAILED' } }));
+    const cache = createCache({ stores: [keyv] });
+    const errors = [];
+    keyv.on('error', (error) => errors.push(error));
+    expect(await inOutage(() => Promise.all([cache.get('k'), cache.set('k', 1)]))).toEqual([undefined, 1]);
+    expect(errors).toHaveLength(2);
+  });
+
   it.each([
-    ['Keyv 5', Keyv],
-    ['Keyv 6', Keyv6],
+    ['Keyv 5', Keyv5],
+    ['Keyv 6', Keyv],
   ])('of %s has a miss after the map has rejected the new value of an expiring entry', async (_, Library) => {
     const { kv } = await setUp();
     const keyv = new Library({ store: new KeyvRaft(kv), ttl: 60_000 });
@@ -110,8 +122,8 @@ describe('a cache', () => {
   });
 
   it.each([
-    ['Keyv 5', Keyv],
-    ['Keyv 6', Keyv6],
+    ['Keyv 5', Keyv5],
+    ['Keyv 6', Keyv],
   ])('of %s keeps an old value without a TTL in a full map, and warns once in a minute', async (_, Library) => {
     const { cluster, kv, warnings } = await setUp();
     const keyv = new Library({ store: new KeyvRaft(kv) });

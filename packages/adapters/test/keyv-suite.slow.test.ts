@@ -1,8 +1,8 @@
-// Keyv's own conformance suite. It lets keys expire in real time, so it runs on a real member.
+// Keyv's own conformance suite, which exists only for Keyv 5. It lets keys expire in real time, so it runs on a real member.
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
-import Keyv from 'keyv';
+import Keyv from 'keyv-5';
 import * as vitest from 'vitest';
 import { KeyvRaft } from '../src/keyv.ts';
 
