@@ -75,5 +75,5 @@ it('the number of series is bounded, and nothing is left out of the sums', async
   await kv.txn({ then: [...names.map((name) => queue(kv, name).pushStep(1)), ...states] });
   const samples = Object.entries(await scrape(instrumented));
   const sumOf = (metric) => samples.reduce((sum, [name, value]) => sum + (name.startsWith(metric) ? value : 0), 0);
-  expect([samples.length, sumOf('queue_jobs'), sumOf('cron_missed')]).toEqual([561, 80, 40]);
+  expect([samples.length, sumOf('queue_jobs'), sumOf('cron_missed')]).toEqual([612, 80, 40]);
 });

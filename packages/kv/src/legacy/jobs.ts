@@ -6,7 +6,7 @@ import {
   type JobRules,
   type QueueEditor,
 } from '../recipes/queue/editor.js';
-import type { Job } from '../recipes/queue/job-index.js';
+import type { Job } from '../recipes/queue/job.js';
 import { removalKeptMs, removalMarker } from '../recipes/queue/layout.js';
 import { maxResultBytesOf, maxResults, noRoomForResult, valueField } from '../recipes/queue/outcomes.js';
 import type { Meta } from '../recipes/queue/records.js';

@@ -1,5 +1,5 @@
 import { backoffOf, type JobRules, type QueueEditor } from '../recipes/queue/editor.js';
-import type { Job } from '../recipes/queue/job-index.js';
+import type { Job } from '../recipes/queue/job.js';
 import type { Meta } from '../recipes/queue/records.js';
 import { countStall, givingWay, isInterruption, maxStallsOf, plusOne, requeue } from '../recipes/queue/transitions.js';
 import { version6Jobs } from './version-6-jobs.js';

@@ -1,6 +1,6 @@
 import { backoffOf, type JobRules, type QueueEditor, type QueueHost } from '../recipes/queue/editor.js';
 import { evictResults, nextEntry } from '../recipes/queue/eviction.js';
-import type { Job } from '../recipes/queue/job-index.js';
+import type { Job } from '../recipes/queue/job.js';
 import type { QueueIndex } from '../recipes/queue/queue-index.js';
 import type { Meta } from '../recipes/queue/records.js';
 import {

@@ -4,7 +4,7 @@ import { since } from '../../versions.js';
 import { maxJobsPerStep } from './checks.js';
 import { paidBytes, waiterCostOf } from './cost.js';
 import { defaultAttempts, type QueueEditor } from './editor.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import type { WithOptionsOf } from './job-options.js';
 import { countInWindow } from './maintenance.js';
 import { countOf, noMeta, progressOf, waiterOf } from './records.js';

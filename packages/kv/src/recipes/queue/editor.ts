@@ -8,7 +8,7 @@ import type { Store } from '../../store/store.js';
 import { flatKey } from '../../tree/flat-key.js';
 import { since } from '../../versions.js';
 import { paidBytes } from './cost.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Queues } from './queues.js';

@@ -1,5 +1,5 @@
 import { flatKey } from '../../tree/flat-key.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import { Sorted } from './sorted.js';
 
 /**

@@ -3,7 +3,7 @@ import { keyAfter } from '../../store/key-range.js';
 import { since } from '../../versions.js';
 import { roomOf } from './claims.js';
 import type { QueueEditor } from './editor.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import { finishedName } from './outcomes.js';
 import { type Meta, noSettings } from './records.js';
 import type { Action, KvQueueResult } from './types.js';

@@ -7,7 +7,7 @@
  * The results of commands depend on this file, so it must behave equally in every release with application version 6.
  */
 import { QueueEditor } from './editor.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import { isCount, type Meta } from './records.js';
 import type { Action } from './types.js';
 

@@ -6,7 +6,7 @@ import { since } from '../../versions.js';
 import type { RecipeDirectories } from '../directories.js';
 import { isContenderKey, namespaceLength, recipeName } from '../layout.js';
 import { activityOf } from './activity.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import type { WithOptionsOf } from './job-options.js';
 import { keptIdStateOf, queuePrefix, queuesPrefix } from './layout.js';
 import { finishedName } from './outcomes.js';

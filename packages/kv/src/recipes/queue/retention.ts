@@ -8,7 +8,7 @@ import { since } from '../../versions.js';
 import type { QueueEditor } from './editor.js';
 import { hasResult } from './eviction.js';
 import { idExpiryOf } from './expiry.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import type { FinishedState } from './layout.js';
 import { keepMsOf } from './outcomes.js';
 import { fieldsOf } from './records.js';

@@ -3,7 +3,7 @@
 import { since } from '../../versions.js';
 import { claim, waitAgain } from './claims.js';
 import type { QueueEditor } from './editor.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import { cancel, configure, remove, removeAll, retain, retry, retryAll } from './operations.js';
 import type { QueueIndex } from './queue-index.js';
 import { schedule, unschedule } from './schedules.js';

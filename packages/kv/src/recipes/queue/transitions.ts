@@ -9,7 +9,7 @@
 import { since } from '../../versions.js';
 import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEditor } from './editor.js';
 import { evictResults, shrinkResults } from './eviction.js';
-import type { Job } from './job-index.js';
+import type { Job } from './job.js';
 import { factsOf, recordCompletion, recordRemoval } from './outcomes.js';
 import { needsRoom, parkingOf, unparkAfter } from './parking.js';
 import { type Meta, stopsOf } from './records.js';
