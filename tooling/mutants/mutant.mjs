@@ -43,6 +43,8 @@ export function patchedSources(root, mutant) {
 export function build(root, mutant) {
   const changed = patchedSources(root, mutant);
   if (changed === null) return null;
+  // An invariant would stop the node before the simulator can see what the bug does.
+  changed.set('util/invariant.ts', 'export function invariant() {}');
   const core = join(root, 'packages', 'core');
   const folder = mkdtempSync(join(tmpdir(), 'mutant-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
