@@ -147,12 +147,12 @@ describe('a request that changes nothing', () => {
 });
 
 describe('a session of release 0.13', () => {
-  it('is written once more, in a form that 0.13 reads', async () => {
+  it('is written once more, with its content', async () => {
     const { cluster, kv, stores, saveAsBefore, writesOf, expectEnd } = await site();
     await saveAsBefore(hour);
     const { value } = await kv.get('sessions/a');
     expect(await writesOf(() => request(stores[0]))).toBe(1);
-    expect((await kv.get('sessions/a')).value).toMatchObject(value);
+    expect((await kv.get('sessions/a')).value).toMatchObject({ session: value.session, ttlMs: hour });
     await cluster.advance(35_000);
     expect(await writesOf(() => request(stores[0]))).toBe(0);
     await expectEnd(hour, 1_000);

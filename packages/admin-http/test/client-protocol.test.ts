@@ -159,7 +159,6 @@ it('the status describes the node, names no leader without a quorum, and follows
     maxFrameBytes: 5_000,
     frameSetting: 'admin_api.max_body_size',
     maxCommandBytes: 1_048_576,
-    keepsOrder: true,
     release: release15.number,
   };
   expect(statuses[0]).toEqual(['status', { ...identity, term: node.term, leader: 'a', index, ...rest }]);

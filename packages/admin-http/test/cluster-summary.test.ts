@@ -6,7 +6,7 @@ const memberDown = 'a-member-is-down-or-lags';
 const messagesOf = (cluster) => cluster.view().problems.map(({ message }) => message);
 const unsync = ({ reports }, id) => Object.assign(reports[id].stats, { syncWrites: false });
 const fill = ({ reports }, id, stateBytes) => Object.assign(reports[id].stats, { stateBytes, quotaBytes: 100 });
-const refuse = ({ reports }, id) => Object.assign(reports[id], { why: `${id} rejects writes, because …` });
+const refuse = ({ reports }, id) => Object.assign(reports[id].stats, { rejectsWrites: true });
 
 describe('the headline', () => {
   it.each([

@@ -7,7 +7,6 @@ import { agentFor, type Names, proxyFor, release15, soon } from '@raft/base/help
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
-import { namesClientPath } from './released-wording.js';
 
 /** Connects to the admin API at `url`. */
 export function dial(url: string, settings: Settings, events: WireEvents, names: Names): Wire {
@@ -88,7 +87,7 @@ async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
     });
   }
   if (problem.code !== 'RAFT_NODE_NOT_FOUND') return RaftError.fromJSON({ ...problem, message: problem.detail });
-  if (namesClientPath(problem)) {
+  if (problem.details?.clientPath !== undefined) {
     return new RaftError('RAFT_INVALID_CONFIG', problem.detail, { fatal: false });
   }
   const next = 'upgrade it. If it is up to date, check the path of the URL, and that a proxy passes WebSockets on';

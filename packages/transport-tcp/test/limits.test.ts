@@ -4,6 +4,7 @@ import { heartbeat, RecordingLogger, snapshotChunk } from '@raft/testing/interna
 import { encodeMessage } from '@raft/wire';
 import { Entrance, FrameKind, type TransportSettings } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
+import { keysOf } from '../../wire/src/transport/keys.js';
 import { startListener, startNode } from './support/bench.js';
 import { ManualClock } from './support/manual-clock.js';
 import { RawSocket } from './support/raw-socket.js';
@@ -107,9 +108,11 @@ describe('peerLimits', () => {
   });
 
   it('ignores a dialler that has not proved the cluster secret', async () => {
-    const { node } = await startNode({ clusterSecret: 'known to every node of the test' });
+    const clusterSecret = 'known to every node of the test';
+    const { node } = await startNode({ clusterSecret });
     const limits = { maxMessageBytes: 1, maxCommandBytes: 1 };
-    const raw = await RawSocket.greet(node.transport.address(), { limits, nonce: new Uint8Array(16) });
+    const features = keysOf({ clusterSecret, previousClusterSecrets: [] }).map(({ id }) => `key:${id}`);
+    const raw = await RawSocket.greet(node.transport.address(), { limits, features, nonce: new Uint8Array(16) });
     expect((await raw.answer()).refusal).toBeNull();
     expect(node.transport.peerLimits?.('raw')).toBeUndefined();
     raw.destroy();

@@ -1,80 +1,47 @@
 import { randomBytes } from 'node:crypto';
 import { heartbeat, TestNode } from '@raft/testing/internal';
-import { encodeMessage } from '@raft/wire';
-import { encodeHandshake, encodeHandshakeReply } from '@raft/wire/internal';
+import { encodeHandshakeReply } from '@raft/wire/internal';
 import { FrameKind, MessageTransport, resolveOptions } from '@raft/wire/transport';
 import { describe, expect, it, vi } from 'vitest';
 import { proofOf } from '../../wire/src/handshake/proof.js';
 import { startListener, startNode } from './support/bench.js';
-import { hello, RawSocket, reply } from './support/raw-socket.js';
+import { RawSocket, reply } from './support/raw-socket.js';
 
-const [before, after] = ['the secret before the change', 'the secret after the change'];
-const changing = { clusterSecret: after, previousClusterSecrets: [before] };
+const secret = 'known to every node of the test';
+const steps = /runs a release before 0\.14\.0.*stop all members/;
 
-/** Dials `node`, and sends a heartbeat. Returns whether the node has proved `secret`. */
-async function dialAsOld(node, secret) {
-  const change = { nonce: randomBytes(32) };
-  const raw = await RawSocket.greet(node.transport.address(), change);
-  const [answer, proof] = await raw.hears(2);
-  const transcript = [encodeHandshake({ ...hello, ...change }), answer.payload];
-  raw.say(FrameKind.proof, proofOf(secret, 'dialler', ...transcript));
-  raw.say(FrameKind.message, encodeMessage(heartbeat(1)));
-  return proof.payload.equals(proofOf(secret, 'acceptor', ...transcript));
-}
-
-/** Lets `node` dial, hangs up on TLS, and returns the kind of the frame that follows the plain handshake. */
-async function acceptAsOld(node, secret, keys) {
-  const listener = await startListener();
-  node.transport.addPeer({ id: 'raw', ...listener.address });
-  listener.hangUpOn(keys);
-  node.transport.send('raw', heartbeat(1));
-  const raw = await listener.connection(0);
-  const [first] = await raw.hears(1);
-  const answer = encodeHandshakeReply({ ...reply, nonce: randomBytes(32) });
-  raw.say(FrameKind.handshakeReply, answer);
-  raw.say(FrameKind.proof, proofOf(secret, 'acceptor', first.payload, answer));
-  const [, proof, message] = await raw.hears(3);
-  expect(proof.payload).toEqual(proofOf(secret, 'dialler', first.payload, answer));
-  return message.kind;
-}
-
-describe('a member that proves the secret but cannot encrypt', () => {
-  it('is connected in both directions', async () => {
-    const { node } = await startNode({ clusterSecret: after });
-    expect(await dialAsOld(node, after)).toBe(true);
-    await node.receives(1);
-    expect(await acceptAsOld(node, after, 1)).toBe(FrameKind.message);
+describe('a member that has the secret, but is too old to encrypt with it', () => {
+  it.each([false, true])('is told the steps when it dials, with allowUnauthenticated %s', async (allow) => {
+    const { node, logger } = await startNode({ clusterSecret: secret, allowUnauthenticated: allow });
+    const raw = await RawSocket.greet(node.transport.address(), { nonce: randomBytes(32) });
+    expect((await raw.answer()).refusal).toEqual({ reason: 'version', message: expect.stringMatching(steps) });
+    await expect.poll(() => logger.at('warn').join()).toMatch(steps);
+    expect(raw.frames).toHaveLength(1);
   });
 
-  it('may have the previous secret', async () => {
-    const { node } = await startNode(changing);
-    expect(await dialAsOld(node, before)).toBe(true);
-    await node.receives(1);
-    expect(await acceptAsOld(node, before, 2)).toBe(FrameKind.message);
-  });
-
-  it('may have a line end in its secret', async () => {
-    const { node } = await startNode({ clusterSecret: `${after}\n` });
-    expect(await acceptAsOld(node, `${after}\n`, 1)).toBe(FrameKind.message);
-  });
-
-  it('may have the new secret, once it has been dialled', async () => {
-    const { node } = await startNode(changing);
-    await acceptAsOld(node, after, 2);
-    expect(await dialAsOld(node, after)).toBe(true);
-  });
-
-  it('is rejected with another secret, also if peers without one are allowed', async () => {
-    const { node, logger } = await startNode({ clusterSecret: after, allowUnauthenticated: true });
-    await dialAsOld(node, before);
-    await expect.poll(() => logger.at('warn').join()).toContain('a different cluster secret');
-    expect(node.received).toEqual([]);
+  it.each([
+    ['its release', {}, steps],
+    ['that TLS is blocked, if it claims to be new', { release: 14 }, /only plain connections reach it/],
+  ])('gets neither a proof nor a message, and the dialler reports %s', async (_, change, reason) => {
+    const { node } = await startNode({ clusterSecret: secret });
+    const listener = await startListener();
+    node.transport.addPeer({ id: 'raw', ...listener.address });
+    listener.hangUpOn(1);
+    node.transport.send('raw', heartbeat(1));
+    const raw = await listener.connection(0);
+    const [first] = await raw.hears(1);
+    listener.hangUpOn(1);
+    const answer = encodeHandshakeReply({ ...reply, ...change, nonce: randomBytes(32) });
+    raw.say(FrameKind.handshakeReply, answer);
+    raw.say(FrameKind.proof, proofOf(secret, 'acceptor', first.payload, answer));
+    expect((await node.losesContact('raw')).reason).toMatch(reason);
+    expect(raw.frames).toHaveLength(1);
   });
 });
 
 it('a carrier that cannot encrypt does not start with a secret', async () => {
   const listen = vi.fn();
-  const settings = resolveOptions('own', { host: '127.0.0.1', clusterSecret: after });
+  const settings = resolveOptions('own', { host: '127.0.0.1', clusterSecret: secret });
   const transport = new MessageTransport(settings, () => ({ headerBytes: 0, listen }));
   const node = new TestNode({ clusterId: 'c', nodeId: 'a', incarnation: 'a' }, transport);
   const refusal = { code: 'RAFT_INVALID_CONFIG', message: expect.stringContaining('encryptsWithKey') };

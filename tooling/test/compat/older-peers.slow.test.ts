@@ -54,9 +54,9 @@ test.each([
   [release15.number + 5, { accepted: true }],
   [undefined, { accepted: true }],
 ])("both ends of a members' handshake judge the release %s alike", (release, result) => {
-  const hello = { versions: supportedVersions, clusterId: 'c', nodeId: 'a', targetId: 'b' };
+  const hello = { versions: supportedVersions, nonce: new Uint8Array(), clusterId: 'c', nodeId: 'a', targetId: 'b' };
   expect(checkHandshake({ ...hello, release }, { clusterId: 'c', nodeId: 'b' })).toMatchObject(result);
-  expect(checkReply({ version: 1, clusterId: 'c', nodeId: 'b', refusal: null, release }, hello)).toMatchObject(result);
+  expect(checkReply({ ...hello, version: 1, nodeId: 'b', refusal: null, release }, hello)).toMatchObject(result);
 });
 
 test.each([

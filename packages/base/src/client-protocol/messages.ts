@@ -98,8 +98,6 @@ export interface NodeStatus {
   /** The setting that raises `maxFrameBytes`, and the size limit of a command. Both are for messages. */
   readonly frameSetting: string;
   readonly maxCommandBytes: number;
-  /** Only for clients of 0.13.0, which send one batch at a time to a follower without it. */
-  readonly keepsOrder?: boolean;
   /** The node and its carrier accept binary frames. */
   readonly takesBytes?: boolean;
   readonly service: {

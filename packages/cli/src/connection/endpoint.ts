@@ -2,7 +2,6 @@ import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { invalidArgument, release15 } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
-import { prefixIn } from '../released-wording.js';
 
 const defaultPort = 8080;
 const defaultPrefix = '/consensus';
@@ -71,8 +70,7 @@ async function locate(url: string, clientAt: (url: string) => AdminClient): Prom
     const isForeign = rootError?.details.httpStatus !== undefined;
     if (rootError !== undefined && finalCodes.includes(rootError.code) && !isForeign) throw error;
   }
-  const prefix = (rootError && prefixIn(rootError)) ?? defaultPrefix;
-  const prefixed = clientAt(url + prefix);
+  const prefixed = clientAt(`${url}${rootError?.details.basePath ?? defaultPrefix}`);
   const status = await prefixed.status().catch((error: unknown) => {
     throw RaftError.from(error).code === 'RAFT_NODE_NOT_FOUND' ? (rootError ?? error) : error;
   });

@@ -22,7 +22,7 @@ const sparedShare = 1 / 8;
 
 /**
  * The job lifecycle of application versions 7 and 8, where it differs from the current one: a full map evicts custom ids.
- * Old log entries replay through these rules, and a cluster with a member of 0.13.0 runs by them, so they must never change.
+ * Old log entries replay through these rules, so they must never change.
  */
 export const version8Jobs: JobRules = {
   ...jobTransitions,

@@ -74,8 +74,11 @@ export interface Refusal {
   readonly message: string;
 }
 
-/**
- * The target of a dialler that only asks who is at an address. The connection ends after the handshake. It has the form
- * of a node id, so that 0.13.0 can decode it, and rejects it with a reason.
- */
+/** The target of a dialler that only asks who is at an address. The connection ends after the handshake. */
 export const anyNode = '--any--';
+
+/** In a handshake, a feature that begins so names a secret of the dialler. */
+export const keyFeaturePrefix = 'key:';
+
+/** In a handshake reply: the acceptor encrypts with its secret. Without it, a dialler of 0.14.0 would send plain text. */
+export const keyedFeature = 'tls-psk';

@@ -1,12 +1,11 @@
 import { type Lane, release15 } from '@raft/base/helpers';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
-import { supportedVersions } from '../handshake/handshake.js';
+import { keyedFeature, supportedVersions } from '../handshake/handshake.js';
 import { newNonce } from '../handshake/proof.js';
 import type { HandshakeResult } from '../handshake/rules.js';
 import type { Environment } from './environment.js';
 import { isKeyed } from './keys.js';
-import { keyedFeature } from './plain-fallback.js';
 
 const features: readonly string[] = [deflateFeature];
 

@@ -1,3 +1,4 @@
+import { release15 } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import { anyNode } from '../handshake/handshake.js';
 import type { Environment } from './environment.js';
@@ -29,7 +30,8 @@ export function identify(
       },
       onDown(reason) {
         end();
-        reject(reason.details.reason === 'target' ? predatesJoin() : reason);
+        // Every supported release accepts this target.
+        reject(reason.details.reason === 'target' ? release15.tooOldError('it') : reason);
       },
       onIdle: ignore,
       onRenew: ignore,
@@ -38,8 +40,4 @@ export function identify(
     });
     open.add(abort);
   });
-}
-
-function predatesJoin(): RaftError {
-  return new RaftError('RAFT_UNSUPPORTED_VERSION', 'it runs 0.13.0, which does not support join: upgrade it');
 }

@@ -293,7 +293,6 @@ export class MessageTransport implements AdjustableTransport {
     this.peers.get(peerId)?.close();
     this.circuits.forget(peerId);
     this.openCircuits.delete(peerId);
-    this.running?.environment.secrets.forget(peerId);
     return this.peers.delete(peerId);
   }
 

@@ -180,11 +180,11 @@ export class Outbound implements DialEvents {
   }
 
   private onProof(kind: FrameKind, payload: Buffer, { reply, bytes }: NonNullable<typeof this.unproved>): void {
-    const key = this.environment.secrets.provedBy(this.peer.id, payload, this.helloBytes, bytes);
+    const key = this.environment.secrets.provedBy(payload, this.helloBytes, bytes);
     this.unproved = undefined;
     if (kind !== FrameKind.proof || key === undefined) {
       this.fail('RAFT_UNAUTHENTICATED', 'it has a different cluster secret (clusterSecret)');
-    } else if (this.attempts.rejects(reply, key)) {
+    } else if (this.attempts.rejects(key)) {
       this.connection.destroy();
     } else {
       this.write(FrameKind.proof, proofOf(key.secret, 'dialler', this.helloBytes, bytes));

@@ -1,14 +1,10 @@
 /**
- * Plain connections of a node that has a secret. They serve a member of 0.13.0, which proves the secret but cannot encrypt
- * with it, and peers without a secret under `allowUnauthenticated`. Any other peer learns from one why it is rejected.
+ * Plain connections of a node that has a secret. They serve peers without a secret under `allowUnauthenticated`. Any other
+ * peer learns from one why it is rejected.
  */
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import type { HandshakeReply } from '../handshake/handshake.js';
 import { type ClusterKey, keyedClientOptions } from './keys.js';
-
-/** In a handshake reply: the acceptor encrypts with its secret. The proof covers it, so nobody on the way can remove it. */
-export const keyedFeature = 'tls-psk';
 
 /** The connections that one dial tries: one with each key, and then a plain one. */
 export class DialAttempts {
@@ -53,13 +49,11 @@ export class DialAttempts {
   }
 
   /**
-   * Whether a connection on which the peer has proved `key` must be closed, because it is plain and both ends can encrypt.
+   * Whether a connection on which the peer has proved `key` must be closed, because it is plain.
    * The peer may have started after the attempt with that key, so that one is repeated once.
    */
-  rejects(reply: HandshakeReply, key: ClusterKey): boolean {
-    if (this.keys.length === 0 || this.#attempts[0] !== undefined || !reply.features.includes(keyedFeature)) {
-      return false;
-    }
+  rejects(key: ClusterKey): boolean {
+    if (this.keys.length === 0 || this.#attempts[0] !== undefined) return false;
     this.#attempts = [undefined, key];
     this.#hasNext = true;
     return true;

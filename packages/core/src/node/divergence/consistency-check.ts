@@ -176,8 +176,6 @@ export class ConsistencyCheck {
     const { replica, options, logger, onFailure, stateHashes } = this.parts;
     const right = agreed?.ids ?? null;
     const ours = stateHashes.at(index)?.[part] ?? '';
-    // The majority may lack only this node's hash, and a leader of 0.13.0 asks at any regular index.
-    if (right === null && stateHashes.inPlaceOf(index) !== undefined) stateHashes.schedule.urge();
     if (right === null || ours === '' || ours === agreed?.value) {
       const deploy = `, or a deploy has changed a handler without a new version. See ${divergenceManual}`;
       logger.error(

@@ -4,8 +4,6 @@ import type { Clock } from '@raft/base';
 const periodPerDigest = 20;
 /** One digest that was held up, as by a paused process, must not suspend the comparisons for long. */
 const maxGrowth = 16;
-/** Long enough for a follower to send its next hash, which makes the leader ask the voters again. */
-const urgentMs = 1_000;
 
 /**
  * Decides which state hashes a member makes. A digest may read the whole state, so there is only one for each period of
@@ -14,12 +12,11 @@ const urgentMs = 1_000;
  */
 export class DigestSchedule {
   #periodMs = 1;
-  /** The cluster time of the previous regular index, and the local time at which it was applied. */
-  #previous = { clusterTime: Number.NEGATIVE_INFINITY, at: Number.NEGATIVE_INFINITY };
+  /** The cluster time of the previous regular index. */
+  #previousTime = Number.NEGATIVE_INFINITY;
   /** The cluster time of the last entry before the latest digest of an idle state. */
   #idleTime = Number.NEGATIVE_INFINITY;
   #dueAt = Number.NEGATIVE_INFINITY;
-  #urgentUntil = Number.NEGATIVE_INFINITY;
   readonly #clock: Pick<Clock, 'now'>;
 
   constructor(clock: Pick<Clock, 'now'>) {
@@ -30,19 +27,15 @@ export class DigestSchedule {
     return this.#periodMs;
   }
 
-  /**
-   * Call it at each regular index, with the cluster time of its entry. An `extra` hash only answers the leader's
-   * requests. Sending it could displace a `due` one, which the other members have too.
-   */
-  advance(clusterTime: number): 'due' | 'extra' | 'skip' {
-    const previous = this.#previous;
+  /** Call it at each regular index, with the cluster time of its entry. Returns whether a hash is due. */
+  advance(clusterTime: number): boolean {
     const now = this.#clock.now();
-    this.#previous = { clusterTime, at: now };
     // A member that catches up passes many periods in a moment.
-    const isDue = !this.#isSamePeriod(previous.clusterTime, clusterTime) && now - this.#dueAt >= this.#periodMs / 2;
-    if (this.#periodMs > 1 && !isDue) return previous.at < this.#urgentUntil ? 'extra' : 'skip';
+    const isDue = !this.#isSamePeriod(this.#previousTime, clusterTime) && now - this.#dueAt >= this.#periodMs / 2;
+    this.#previousTime = clusterTime;
+    if (this.#periodMs > 1 && !isDue) return false;
     this.#dueAt = now;
-    return 'due';
+    return true;
   }
 
   /**
@@ -55,11 +48,6 @@ export class DigestSchedule {
 
   hashedIdleState(clusterTime: number): void {
     this.#idleTime = clusterTime;
-  }
-
-  /** Makes every hash for a moment, and at least the next one. */
-  urge(): void {
-    this.#urgentUntil = this.#clock.now() + urgentMs;
   }
 
   /** Runs `digest`, and fits the period to the time that it takes. */

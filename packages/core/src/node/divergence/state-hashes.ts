@@ -107,12 +107,9 @@ export class StateHashes {
       result: type === EntryType.normal ? checksumOf(result) : 0,
     };
     this.recent.delete(index - spacing * remembered);
-    const step = this.schedule.advance(clusterTime);
-    if (step === 'due') {
+    if (this.schedule.advance(clusterTime)) {
       this.latest = this.remember(ofLog);
       this.reached(this.latest);
-    } else if (step === 'extra') {
-      this.remember(ofLog);
     } else {
       this.skipped = ofLog;
       if (this.latest !== undefined) this.recent.set(index, this.latest);

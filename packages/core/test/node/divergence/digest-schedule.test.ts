@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { DigestCluster } from '../support/digest-cluster.js';
 
-/** `'150 old:150 0'` makes the members a, b and c with these times of a digest, of which b runs 0.13.0. */
+/** `'150 all:150 0'` makes the members a, b and c with these times of a digest, of which b skips no hash. */
 function clusterOf(members: string): DigestCluster {
-  const specOf = (text) => ({ isOld: text.startsWith('old:'), digestMs: Number(text.replace('old:', '')) });
+  const specOf = (text) => ({ hashesAll: text.startsWith('all:'), digestMs: Number(text.replace('all:', '')) });
   return new DigestCluster(Object.fromEntries(members.split(' ').map((text, i) => ['abcde'[i], specOf(text)])));
 }
 
@@ -24,7 +24,7 @@ describe('the digests for comparisons take at most a twentieth of the time', () 
   });
 
   it('on a leader whose followers make every hash', () => {
-    const cluster = clusterOf('150 0 old:0');
+    const cluster = clusterOf('150 0 0');
     cluster.run(10_000, 200);
     expect(sharesOf(cluster, () => cluster.run(60_000, 200))[0]).toBeLessThanOrEqual(0.05);
   });
@@ -68,69 +68,54 @@ it('one digest that is held up for a minute does not suspend the comparisons', (
   expect(cluster.stopped).toEqual(['b']);
 });
 
-describe.each([
-  '150 150 150',
-  '150 0 0',
-  '0 0 150',
-  '0 150 150',
-  '150 12 1',
-  '1 12 150',
-  '12 150 40',
-  '0 3 12 40 150',
-  'old:150 150 150',
-  'old:150 old:150 150',
-  '150 old:150 old:150',
-  '150 150 old:150',
-  'old:12 12 12',
-  'old:12 old:12 12',
-  'old:0 old:0 150',
-  '150 old:0 old:0',
-])('members whose digests take %s ms', (members) => {
-  const ids = [...'abcde'.slice(0, members.split(' ').length)];
-  // A member of 0.13.0 needs the time for a digest every 128 entries, and so does a voter under a leader of 0.13.0.
-  const rates = /old:150|^old.* 150/.test(members) ? [60, 300, 800] : [60, 800, 4_700];
+describe.each(['150 150 150', '150 0 0', '0 0 150', '0 150 150', '150 12 1', '1 12 150', '12 150 40', '0 3 12 40 150'])(
+  'members whose digests take %s ms',
+  (members) => {
+    const ids = [...'abcde'.slice(0, members.split(' ').length)];
+    const rates = [60, 800, 4_700];
 
-  it('raise no alarm while their states are equal', () => {
-    const cluster = clusterOf(members);
-    for (const rate of rates) {
-      cluster.run(10_000, rate);
-      cluster.run(6_000);
-      // An idle state at a regular index is compared together with the log.
-      cluster.write(256 - (cluster.log.length % 128));
-      cluster.run(6_000);
-    }
-    for (const { isStopped, logged, differing } of Object.values(cluster.members)) {
-      expect([isStopped, logged, differing.members]).toEqual([false, [], []]);
-    }
-  });
-
-  it.each(ids)('stop %s under load if it differs', (id) => {
-    for (const rate of rates) {
-      for (const warmMs of [10_000, 11_300, 12_700]) {
-        const cluster = clusterOf(members);
-        cluster.run(warmMs, rate);
-        cluster.members[id].error = 1;
-        cluster.run(10_000, rate);
-        expect(cluster.stopped, `${rate} entries a second, after ${warmMs} ms`).toEqual([id]);
-      }
-    }
-  });
-
-  it.each(ids)('stop %s when idle if it differs', (id) => {
-    for (const offset of [0, 1]) {
+    it('raise no alarm while their states are equal', () => {
       const cluster = clusterOf(members);
-      cluster.run(10_000, 800);
-      cluster.run(1_500);
-      cluster.members[id].error = 1;
-      cluster.write(128 + offset - (cluster.log.length % 128));
-      cluster.run(6_000);
-      expect(cluster.stopped).toEqual([id]);
-    }
-  });
-});
+      for (const rate of rates) {
+        cluster.run(10_000, rate);
+        cluster.run(6_000);
+        // An idle state at a regular index is compared together with the log.
+        cluster.write(256 - (cluster.log.length % 128));
+        cluster.run(6_000);
+      }
+      for (const { isStopped, logged, differing } of Object.values(cluster.members)) {
+        expect([isStopped, logged, differing.members]).toEqual([false, [], []]);
+      }
+    });
+
+    it.each(ids)('stop %s under load if it differs', (id) => {
+      for (const rate of rates) {
+        for (const warmMs of [10_000, 11_300, 12_700]) {
+          const cluster = clusterOf(members);
+          cluster.run(warmMs, rate);
+          cluster.members[id].error = 1;
+          cluster.run(10_000, rate);
+          expect(cluster.stopped, `${rate} entries a second, after ${warmMs} ms`).toEqual([id]);
+        }
+      }
+    });
+
+    it.each(ids)('stop %s when idle if it differs', (id) => {
+      for (const offset of [0, 1]) {
+        const cluster = clusterOf(members);
+        cluster.run(10_000, 800);
+        cluster.run(1_500);
+        cluster.members[id].error = 1;
+        cluster.write(128 + offset - (cluster.log.length % 128));
+        cluster.run(6_000);
+        expect(cluster.stopped).toEqual([id]);
+      }
+    });
+  },
+);
 
 it('a leader that is always behind its followers still finds a difference', () => {
-  const cluster = clusterOf('old:150 150 150');
+  const cluster = clusterOf('all:150 150 150');
   cluster.run(10_000, 800);
   cluster.write(1_500);
   cluster.members.b.error = 1;
@@ -139,18 +124,8 @@ it('a leader that is always behind its followers still finds a difference', () =
   expect(cluster.stopped).toEqual(['b']);
 });
 
-it('a leader of 0.13.0 whose voter cannot make every hash reports a difference, and stops the member at a lower load', () => {
-  const cluster = clusterOf('old:0 old:0 150');
-  cluster.run(10_000, 4_700);
-  cluster.members.b.error = 1;
-  cluster.run(1_000, 4_700);
-  expect(cluster.members.a.differing.members).toEqual(['b']);
-  cluster.run(10_000, 500);
-  expect(cluster.stopped).toEqual(['b']);
-});
-
 it('two members that differ are reported without a break', () => {
-  const cluster = clusterOf('150 old:12');
+  const cluster = clusterOf('150 12');
   cluster.members.b.error = 1;
   cluster.run(6_000, 800);
   for (let i = 0; i < 200; i++) {

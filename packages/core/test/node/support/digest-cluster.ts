@@ -11,8 +11,8 @@ const stepMs = 5;
 
 interface MemberSpec {
   readonly digestMs: number;
-  /** Like 0.13.0, it hashes at every regular index, and as the leader polls the voters for one difference at a time. */
-  readonly isOld?: boolean;
+  /** Its digest is made at every regular index, however long it takes. */
+  readonly hashesAll?: boolean;
 }
 
 class Member {
@@ -30,7 +30,7 @@ class Member {
     private readonly cluster: DigestCluster,
     readonly id: string,
     public digestMs: number,
-    isOld: boolean,
+    hashesAll: boolean,
   ) {
     const { ids } = cluster;
     const clock = { now: () => this.now, setTimer: (callback, ms) => this.at(this.now + ms, callback) };
@@ -39,7 +39,7 @@ class Member {
       this.spentMs += this.digestMs;
       return this.applied.current + this.error;
     };
-    const schedule = new DigestSchedule(isOld ? { now: () => 0 } : clock);
+    const schedule = new DigestSchedule(hashesAll ? { now: () => 0 } : clock);
     this.hashes = new StateHashes({ digest }, (hash) => this.check.reached(hash), undefined, undefined, schedule);
     this.hashes.startAt(0);
     const parts = {
@@ -61,14 +61,12 @@ class Member {
       },
     };
     this.differing = new DifferingMembers(parts);
-    const compared = this.differing.compared.bind(this.differing);
     this.check = new ConsistencyCheck({
       ...parts,
       stateHashes: this.hashes,
-      differingMembers: isOld ? { compared, members: [] } : this.differing,
+      differingMembers: this.differing,
       idleAt: () => this.applied.current,
     });
-    if (isOld) this.check.asking.has = () => this.check.asking.size > 0;
   }
 
   get now(): number {
@@ -113,8 +111,8 @@ export class DigestCluster {
 
   constructor(specs: Record<string, MemberSpec>) {
     this.ids = Object.keys(specs);
-    for (const [id, { digestMs, isOld = false }] of Object.entries(specs)) {
-      this.members[id] = new Member(this, id, digestMs, isOld);
+    for (const [id, { digestMs, hashesAll = false }] of Object.entries(specs)) {
+      this.members[id] = new Member(this, id, digestMs, hashesAll);
     }
   }
 
