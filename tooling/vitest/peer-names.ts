@@ -69,6 +69,31 @@ export function testPeerNames(make) {
     expect(problemOf(a)).toBeUndefined();
   });
 
+  test('names the node whose certificate is at the address of a guessed id', async () => {
+    const pki = new OpensslFiles();
+    onTestFinished(() => pki.remove());
+    const [a, b] = await Promise.all(
+      ['a', 'b'].map((id) => {
+        pki.issue(id, { names: `DNS:${id}` });
+        const credentials = { cert: pki.text(`${id}.crt`), key: pki.text(`${id}.key`), ca: pki.text('root.crt') };
+        return start(id, { tls: { credentials } });
+      }),
+    );
+    a.transport.addPeer({ id: 'guess', ...b.transport.address() });
+    a.transport.send('guess', heartbeat(1));
+    expect((await a.losesContact('guess')).cause).toEqual({ otherNodeId: 'b' });
+  });
+
+  test('says that a node of another cluster is at an address', async () => {
+    const a = await start('a');
+    const b = new TestNode({ clusterId: 'other', nodeId: 'b', incarnation: 'b' }, make({ host: '127.0.0.1', port: 0 }));
+    onTestFinished(() => b.stop());
+    await b.start();
+    a.knows(b);
+    a.transport.send('b', heartbeat(1));
+    expect((await a.losesContact('b')).cause).toEqual({ isOtherCluster: true });
+  });
+
   test('hints that a peer has ended while DNS is silent', async () => {
     const { resolver, a, b } = await connected();
     resolver.answer = 'silent';

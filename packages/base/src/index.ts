@@ -159,6 +159,7 @@ export type { TlsCredentials, TlsListener, TlsOptions, TlsSource } from './contr
 export type {
   AddressProblem,
   LocalIdentity,
+  LossCause,
   PeerAddress,
   PeerLimits,
   PeerTransportStats,

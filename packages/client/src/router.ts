@@ -1,6 +1,6 @@
 import { RaftError, type RaftErrorCode, type Timer } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
-import { isPlainOnNetwork, setTimer, stopwatch, viaProxy } from '@raft/base/helpers';
+import { Backoff, isPlainOnNetwork, setTimer, stopwatch, viaProxy } from '@raft/base/helpers';
 import { AttemptBudget } from './attempt-budget.js';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';
@@ -32,7 +32,7 @@ const permanent: readonly RaftErrorCode[] = [
 ];
 
 /** The pause between searches doubles up to a limit, which is high while calls succeed through a follower. */
-const pauseMs = { first: 25, local: 50, withoutLeader: 500, throughFollower: 30_000 };
+const pauseMs = { first: 50, local: 50, withoutLeader: 500, throughFollower: 30_000 };
 
 const leastPatienceMs = 500;
 
@@ -64,7 +64,7 @@ export class Router implements LinkListener {
   /** After a rejection, nothing is dialled until there is a new call: wrong tokens are rate-limited. */
   #isSuspended = false;
   #isClosed = false;
-  #pauseMs = pauseMs.first;
+  readonly #backoff = new Backoff(null, { firstMs: pauseMs.first, maxMs: pauseMs.throughFollower });
   /** How long `link` may be silent before a responsive connection replaces it, and how long ago it was last replaced. */
   #patience = { ms: leastPatienceMs, ageMs: (): number => Number.POSITIVE_INFINITY };
   readonly #settings: Settings;
@@ -93,15 +93,11 @@ export class Router implements LinkListener {
     for (const url of this.#urls) this.#probe(url);
     const isServed = this.#rank > 0 && this.link?.isSilent === false;
     const limit = this.#settings.isLocal ? pauseMs.local : isServed ? pauseMs.throughFollower : pauseMs.withoutLeader;
-    this.#pauseMs = Math.min(limit, 2 * this.#pauseMs);
-    this.#timer = setTimer(
-      () => {
-        this.#timer = undefined;
-        const { link } = this;
-        if (link === null || (!this.#settings.isLocal && (link.isSilent || !link.isLeader))) this.search();
-      },
-      this.#pauseMs * (0.5 + Math.random() / 2),
-    );
+    this.#timer = setTimer(() => {
+      this.#timer = undefined;
+      const { link } = this;
+      if (link === null || (!this.#settings.isLocal && (link.isSilent || !link.isLeader))) this.search();
+    }, this.#backoff.nextMs(limit));
   }
 
   /** Dials at once if there is no connection. Call when a node may have become reachable. */
@@ -256,13 +252,13 @@ export class Router implements LinkListener {
   }
 
   #searchAgain(): void {
-    this.#pauseMs = pauseMs.first;
+    this.#backoff.reset();
     this.search();
   }
 
   #searchLater(): void {
     this.#timer?.cancel();
-    this.#timer = setTimer(() => this.search(), Math.min(this.#pauseMs, pauseMs.withoutLeader));
+    this.#timer = setTimer(() => this.search(), Math.min(this.#backoff.boundMs, pauseMs.withoutLeader));
   }
 
   #use(link: Link | null): void {

@@ -91,7 +91,7 @@ describe('limits', () => {
   });
 
   it('options are checked', async () => {
-    expect(() => etcdServer(node, { host: '0.0.0.0', port: -1 })).toThrow(/port must be.*allowUnauthenticated/);
+    expect(() => etcdServer(node, { host: '0.0.0.0', port: -1 })).toThrow(/port: must be.*allowUnauthenticated/);
     await expect(etcdServer(node, { port: Number(new URL(url).port) }).start()).rejects.toThrow('the port is free');
   });
 });

@@ -1,6 +1,6 @@
 import { Backoff as Delays, pause } from '@raft/base/helpers';
 import { type Random, systemRandom } from '@raft/core';
-import { requireNumbers } from './options.js';
+import { backoffRules } from './options.js';
 
 /** The delays between retries. */
 export interface BackoffOptions {
@@ -35,21 +35,13 @@ export class Backoff {
   /** Throws `RAFT_INVALID_CONFIG` when an option is out of range. */
   constructor(options: BackoffOptions = {}) {
     const { retryDelayMs = 100, retryBackoffFactor = 2, maxRetryDelayMs = 5_000, random = systemRandom } = options;
-    requireNumbers('a backoff', [
-      ['retryDelayMs', retryDelayMs, 0],
-      ['retryBackoffFactor', retryBackoffFactor, 1],
-      ['maxRetryDelayMs', maxRetryDelayMs, 0],
-    ]);
-    // With a clock that stands still, only `reset` starts the delays again.
-    this.delays = new Delays(
-      { now: () => 0 },
-      {
-        firstMs: Math.min(retryDelayMs, maxRetryDelayMs),
-        maxMs: maxRetryDelayMs,
-        factor: retryBackoffFactor,
-        jitter: (boundMs) => random() * boundMs,
-      },
-    );
+    backoffRules.checkAll(options);
+    this.delays = new Delays(null, {
+      firstMs: Math.min(retryDelayMs, maxRetryDelayMs),
+      maxMs: maxRetryDelayMs,
+      factor: retryBackoffFactor,
+      jitter: (boundMs) => random() * boundMs,
+    });
   }
 
   /** Records a failure, and returns the next delay in milliseconds. */

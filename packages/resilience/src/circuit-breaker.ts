@@ -7,7 +7,7 @@ import {
   circuitBreaker as cockatielBreaker,
   handleWhen,
 } from 'cockatiel';
-import { requireNumbers } from './options.js';
+import { breakerRules } from './options.js';
 import { unawaited } from './unawaited.js';
 
 export interface CircuitBreakerOptions {
@@ -26,10 +26,7 @@ export type CircuitLimits = Pick<CircuitBreakerOptions, 'circuitBreakerThreshold
 
 function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBreakerOptions, 'onChange'>> {
   const { circuitBreakerThreshold = 5, circuitBreakerTimeoutMs = 30_000, unavailableCode } = options;
-  requireNumbers('a circuit breaker', [
-    ['circuitBreakerThreshold', circuitBreakerThreshold, 0],
-    ['circuitBreakerTimeoutMs', circuitBreakerTimeoutMs, 0],
-  ]);
+  breakerRules.checkAll(options);
   return {
     circuitBreakerThreshold,
     circuitBreakerTimeoutMs,

@@ -1,13 +1,15 @@
-import { RaftError } from '@raft/core';
+import { OptionRules } from '@raft/base/helpers';
 
-/** Throws `RAFT_INVALID_CONFIG`, naming every value that is below its minimum or not finite. */
-export function requireNumbers(
-  what: string,
-  values: readonly (readonly [name: string, value: number, min: number])[],
-): void {
-  const problems = values
-    .filter(([, value, min]) => !(Number.isFinite(value) && value >= min))
-    .map(([name, value, min]) => `${name} = ${value}: it must be a finite number, at least ${min}`);
-  if (problems.length === 0) return;
-  throw new RaftError('RAFT_INVALID_CONFIG', `${what} cannot use ${problems.join('; ')}`, { details: { problems } });
-}
+const atLeast = (min: number) => ({ min, allowsFraction: true });
+
+export const backoffRules = new OptionRules({
+  call: 'a backoff',
+  types: { retryDelayMs: atLeast(0), retryBackoffFactor: atLeast(1), maxRetryDelayMs: atLeast(0) },
+});
+
+export const breakerRules = new OptionRules({
+  call: 'a circuit breaker',
+  types: { circuitBreakerThreshold: atLeast(0), circuitBreakerTimeoutMs: atLeast(0) },
+});
+
+export const retryRules = new OptionRules({ call: 'a retry', types: { maxRetries: atLeast(0) } });

@@ -2,7 +2,7 @@ import { pause } from '@raft/base/helpers';
 import { isRetryable, RaftError } from '@raft/core';
 import { ConstantBackoff, handleWhen, retry } from 'cockatiel';
 import { Backoff, type BackoffOptions } from './backoff.js';
-import { requireNumbers } from './options.js';
+import { retryRules } from './options.js';
 import { unawaited } from './unawaited.js';
 import { within } from './within.js';
 
@@ -36,7 +36,7 @@ export interface RetryOptions extends BackoffOptions {
  */
 export async function retrying<T>(work: (attempt: Attempt) => T | Promise<T>, options: RetryOptions = {}): Promise<T> {
   const { maxRetries = 3, timeoutMs = Number.POSITIVE_INFINITY, maxRetryDelayMs = 5_000 } = options;
-  requireNumbers('a retry', [['maxRetries', Math.min(maxRetries, Number.MAX_SAFE_INTEGER), 0]]);
+  retryRules.checkAll({ maxRetries: Math.min(maxRetries, Number.MAX_SAFE_INTEGER) });
   const backoff = new Backoff(options);
   const deadline = performance.now() + timeoutMs;
   let delayMs = 0;

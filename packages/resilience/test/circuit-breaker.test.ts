@@ -108,7 +108,7 @@ describe('a circuit', () => {
     breaker.change({ circuitBreakerThreshold: 2 });
     await fail(breaker, 2);
     expect(breaker.status.state).toBe('open');
-    expect(() => breaker.change({ circuitBreakerThreshold: -1 })).toThrow(/circuitBreakerThreshold = -1/);
+    expect(() => breaker.change({ circuitBreakerThreshold: -1 })).toThrow(/circuitBreakerThreshold: .*, not -1/);
   });
 
   it('keeps its timeout while open, and uses new limits once closed', async () => {
@@ -123,7 +123,7 @@ describe('a circuit', () => {
   });
 
   it('rejects an option out of range', () => {
-    expect(() => circuit({ circuitBreakerTimeoutMs: -1 })).toThrow(/circuitBreakerTimeoutMs = -1/);
+    expect(() => circuit({ circuitBreakerTimeoutMs: -1 })).toThrow(/circuitBreakerTimeoutMs: .*, not -1/);
   });
 });
 

@@ -122,7 +122,7 @@ describe('an aborted call', () => {
 
 it('an option out of range is rejected', async () => {
   await expect(retrying(flaky(0), { maxRetries: -1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
-  await expect(retrying(flaky(0), { retryBackoffFactor: 0.5 })).rejects.toThrow(/retryBackoffFactor = 0.5/);
+  await expect(retrying(flaky(0), { retryBackoffFactor: 0.5 })).rejects.toThrow(/retryBackoffFactor: .*, not 0.5/);
 });
 
 it('the rejection of an async onRetry is a warning', async () => {

@@ -48,14 +48,14 @@ describe('options', () => {
   );
 
   it.each<[TcpTransportOptions, RegExp]>([
-    [{ port: 70_000 }, /port = 70000/],
-    [{ advertisePort: 0 }, /advertisePort = 0/],
-    [{ maxMessageBytes: 10 }, /maxMessageBytes = 10/],
-    [{ maxQueueBytes: 1_000_000 }, /maxQueueBytes = 1000000, which is not an integer from 4194304/],
-    [{ keepAliveTimeoutMs: 0 }, /keepAliveTimeoutMs = 0/],
-    [{ compression: { level: 10 } }, /compression.level = 10/],
-    [{ host: '' }, /an empty host/],
-    [{ port: 1.5, maxConnections: 0 }, /port = 1.5.*maxConnections = 0/],
+    [{ port: 70_000 }, /port: [^;]*, not 70000/],
+    [{ advertisePort: 0 }, /advertisePort: [^;]*, not 0/],
+    [{ maxMessageBytes: 10 }, /maxMessageBytes: [^;]*, not 10/],
+    [{ maxQueueBytes: 1_000_000 }, /maxQueueBytes: must be an integer of at least 4194304, not 1000000/],
+    [{ keepAliveTimeoutMs: 0 }, /keepAliveTimeoutMs: [^;]*, not 0/],
+    [{ compression: { level: 10 } }, /compression.level: [^;]*, not 10/],
+    [{ host: '' }, /host: must not be empty/],
+    [{ port: 1.5, maxConnections: 0 }, /port: [^;]*, not 1.5.*maxConnections: [^;]*, not 0/],
   ])('%j are rejected', (options, message) => {
     expect(() => tcpTransport(options)).toThrow(coded('RAFT_INVALID_CONFIG', message));
   });

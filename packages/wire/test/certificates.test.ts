@@ -43,7 +43,7 @@ describe('peerNames', () => {
     'rejects %j',
     (peerNames) => {
       const tls = { credentials: { cert: '', key: '' }, peerNames: peerNames as string[] };
-      expect(() => resolveOptions('tcp', { tls })).toThrow('is not a list of names such as');
+      expect(() => resolveOptions('tcp', { tls })).toThrow('peerNames: must be a list of names such as');
     },
   );
 });

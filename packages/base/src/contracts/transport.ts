@@ -42,11 +42,11 @@ export interface TransportContext {
   /** A connection to the peer was established after there was none. */
   onReachable(peerId: string): void;
   /**
-   * Messages to the peer were or may have been dropped; called at least once for every loss that is noticed. If another
-   * node answers at the peer's address, `reason` contains `: ID is at this address`, from which discovery learns ids.
-   * The calls continue while messages are dropped, because they make the node try the peer's other addresses.
+   * Messages to the peer were or may have been dropped; called at least once for every loss that is noticed. `reason`
+   * is for people, and `cause` for the node. The calls continue while messages are dropped, because they make the node try
+   * the peer's other addresses.
    */
-  onUnreachable(peerId: string, reason: string): void;
+  onUnreachable(peerId: string, reason: string, cause?: LossCause): void;
   /**
    * A hint that the peer's process has ended: its connections have closed, and a new one was refused. It speeds up the
    * failover. A transport need not call it, and a false hint costs at most an election.
@@ -96,6 +96,17 @@ export interface TransportStats {
   readonly received: { readonly [T in MessageType]?: Traffic };
   /** The peers that something was sent to. */
   readonly peers: readonly PeerTransportStats[];
+}
+
+/** Who has answered at a peer's address, and was not the peer. */
+export interface LossCause {
+  /**
+   * The id of that node, from which discovery learns ids. Without a `cause`, the node looks for
+   * `: ID is at this address` in the reason.
+   */
+  readonly otherNodeId?: string;
+  /** That node has another cluster id. */
+  readonly isOtherCluster?: boolean;
 }
 
 /**

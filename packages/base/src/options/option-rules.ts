@@ -1,18 +1,20 @@
-import type { RaftError, RaftErrorCode } from '../contracts/errors.js';
+import { RaftError, type RaftErrorCode } from '../contracts/errors.js';
 import { invalidArgument } from '../errors/invalid-argument.js';
 import { isMisspelling } from './spelling.js';
 
 type Options = Readonly<Record<string, unknown>>;
 
 /**
- * The range of integers that an option accepts. `unit` appears in error messages, which helps a user who has given
+ * The range of numbers that an option accepts. `unit` appears in error messages, which helps a user who has given
  * seconds for milliseconds.
  */
-interface IntegerRange {
+interface NumberRange {
   readonly min: number;
   readonly max?: number;
   readonly unit?: string;
   readonly isRequired?: boolean;
+  /** By default, the number must be an integer. */
+  readonly allowsFraction?: boolean;
 }
 
 /**
@@ -25,7 +27,7 @@ type OptionType =
   | 'boolean'
   | 'function'
   | 'unknown'
-  | IntegerRange
+  | NumberRange
   | ((value: unknown, options: Options) => string | undefined);
 
 export interface OptionSpec {
@@ -54,12 +56,12 @@ const secretNames = /secret|password|passphrase|^token$|^dsn$/i;
 export class OptionRules {
   readonly #spec: OptionSpec & { readonly call: string; readonly code: RaftErrorCode };
   readonly #types: ReadonlyMap<string, OptionType>;
-  readonly #ranges: readonly [string, IntegerRange][];
+  readonly #ranges: readonly [string, NumberRange][];
 
   constructor(spec: OptionSpec) {
     this.#spec = { call: 'the call', code: 'RAFT_VALIDATION', ...spec };
     this.#types = new Map(Object.entries(spec.types ?? {}));
-    this.#ranges = [...this.#types].filter((entry): entry is [string, IntegerRange] => typeof entry[1] === 'object');
+    this.#ranges = [...this.#types].filter((entry): entry is [string, NumberRange] => typeof entry[1] === 'object');
   }
 
   /** These rules with further options. */
@@ -108,6 +110,37 @@ export class OptionRules {
     return options?.constructor?.name === 'Object' ? this.check(options) : undefined;
   }
 
+  /**
+   * For a factory, which reports all that is wrong at once: the problem of each option of these rules. Only `undefined`
+   * counts as left out, and other names are left to `unknownIn`.
+   */
+  problemsOf(options: object): string[] {
+    return [...this.#types].flatMap(([name, type]) => {
+      const value = (options as Options)[name];
+      const wanted = value === undefined ? undefined : wantedOf(type, value, options as Options);
+      return wanted === undefined ? [] : `${name}: must be ${wanted}, not ${shownAs(name, value)}`;
+    });
+  }
+
+  /** A problem for each option that these rules do not have. */
+  unknownIn(options: object): string[] {
+    return Object.entries(options)
+      .filter(([name, value]) => value !== undefined && !this.#types.has(name))
+      .map(([name]) => `${name}: unknown; the options are ${[...this.#types.keys()].join(', ')}`);
+  }
+
+  /** Throws `RAFT_INVALID_CONFIG` with `problemsOf(options)`, and with the `others` that the factory has found. */
+  checkAll(options: object, others: readonly string[] = []): void {
+    const problems = [...this.problemsOf(options), ...others];
+    if (problems.length > 0) throw this.invalid(problems);
+  }
+
+  /** `fatal` is false for a rejected update, after which the old options stay in use. */
+  invalid(problems: readonly string[], fatal = true): RaftError {
+    const message = `${this.#spec.call}: ${problems.join('; ')}`;
+    return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems }, fatal });
+  }
+
   /** A copy with only the options of these rules. */
   pick<T extends object>(options: T | undefined): T {
     const picked: Record<string, unknown> = {};
@@ -147,17 +180,16 @@ export class OptionRules {
    */
   #checkRanges<T extends object>(options: T): T {
     let checked = options;
-    for (const [name, { min, max, unit, isRequired }] of this.#ranges) {
+    for (const [name, range] of this.#ranges) {
       const value = (options as Options)[name] as number | null | undefined;
       if (value === null) checked = { ...this.pick(checked), [name]: undefined };
       const isAbsent = value === undefined || value === null;
-      if (isAbsent ? !isRequired : Number.isSafeInteger(value) && value >= min && value <= (max ?? value)) continue;
-      const subject = unit === undefined ? name : `${name} (${unit})`;
-      const range = max === undefined ? `of at least ${min}` : `from ${min} to ${max}`;
+      if (isAbsent ? !range.isRequired : isInRange(value, range)) continue;
+      const subject = range.unit === undefined ? name : `${name} (${range.unit})`;
       const problem =
         typeof value === 'number' || isAbsent
-          ? `is not valid: ${subject} must be an integer ${range}, not ${value}`
-          : `was given ${kindOf(value)} as ${subject}, which must be an integer ${range}`;
+          ? `is not valid: ${subject} must be ${textOf(range)}, not ${value}`
+          : `was given ${kindOf(value)} as ${subject}, which must be ${textOf(range)}`;
       throw this.error(problem, { option: name });
     }
     return checked;
@@ -165,10 +197,9 @@ export class OptionRules {
 
   #checkValue(name: string, type: OptionType, options: Options): void {
     const value = options[name];
-    const wanted = typeof type === 'function' ? type(value, options) : `a ${type}`;
+    const wanted = wantedOf(type, value, options);
     if (wanted === undefined) return;
-    const given = typeof value === 'number' && secretNames.test(name) ? 'a number' : kindOf(value);
-    throw this.error(`was given ${given} as ${name}, which must be ${wanted}`, { option: name });
+    throw this.error(`was given ${shownAs(name, value)} as ${name}, which must be ${wanted}`, { option: name });
   }
 
   #unknown(name: string): RaftError {
@@ -186,6 +217,26 @@ export class OptionRules {
   #usage(): string {
     return this.#types.size === 0 ? 'It takes no options' : `It takes { ${[...this.#types.keys()].join(', ')} }`;
   }
+}
+
+/** What a wrong value must be; undefined for a right one. */
+export function wantedOf(type: OptionType, value: unknown, options: Options = {}): string | undefined {
+  if (typeof type === 'function') return type(value, options);
+  if (typeof type === 'object') return isInRange(value, type) ? undefined : textOf(type);
+  return type === 'unknown' || type === typeof value ? undefined : `a ${type}`;
+}
+
+function isInRange(value: unknown, { min, max = Number.POSITIVE_INFINITY, allowsFraction }: NumberRange): boolean {
+  const isNumber = allowsFraction ? Number.isFinite(value) : Number.isSafeInteger(value);
+  return isNumber && (value as number) >= min && (value as number) <= max;
+}
+
+function textOf({ min, max, allowsFraction }: NumberRange): string {
+  return `${allowsFraction ? 'a number' : 'an integer'} ${max === undefined ? `of at least ${min}` : `from ${min} to ${max}`}`;
+}
+
+function shownAs(name: string, value: unknown): string {
+  return typeof value === 'number' && secretNames.test(name) ? 'a number' : kindOf(value);
 }
 
 function tagOf(value: unknown): string {

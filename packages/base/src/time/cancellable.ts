@@ -1,30 +1,67 @@
+/** The ways to stop waiting for a promise. None of them can stop the work itself. */
+import type { CallOptions } from '../api/types.js';
 import { onAbort } from '../callbacks/on-abort.js';
-import { longestDelayMs } from './system-clock.js';
+import type { Clock } from '../contracts/clock.js';
+import { TimeoutError } from '../contracts/errors.js';
+import { toNumber } from '../errors/invalid-argument.js';
+import { plainTimers } from './pause.js';
+
+interface Limits {
+  readonly signal?: AbortSignal | undefined;
+  readonly timeoutMs?: number;
+  /** Default: the global `setTimeout`. */
+  readonly clock?: Pick<Clock, 'setTimer'> | undefined;
+}
 
 /**
  * Runs `work`, and rejects with `late()` at the timeout or with the reason of the caller's signal, even if `work` never
- * settles. `work` gets a signal of its own, which aborts at the same time, so that its listeners do not outlive the call.
+ * settles. `onAbandoned` gets that reason at once.
  */
-export async function cancellable<T>(
-  work: (signal: AbortSignal) => T | Promise<T>,
-  {
-    signal,
-    timeoutMs = Number.POSITIVE_INFINITY,
-  }: { readonly signal?: AbortSignal | undefined; readonly timeoutMs?: number },
-  late: () => unknown = () => new Error(`no response within ${Math.round(timeoutMs)} ms`),
+export function withDeadline<T>(
+  work: () => T | Promise<T>,
+  { signal, timeoutMs = Number.POSITIVE_INFINITY, clock = plainTimers }: Limits,
+  late: () => unknown,
+  onAbandoned?: (reason: unknown) => void,
 ): Promise<T> {
-  signal?.throwIfAborted();
-  const own = new AbortController();
-  const abandoned = new Promise<never>((_, reject) => {
-    own.signal.addEventListener('abort', () => reject(own.signal.reason), { once: true });
+  return new Promise<T>((resolve, reject) => {
+    if (signal?.aborted === true) throw signal.reason;
+    const release = (): void => {
+      timer?.cancel();
+      stopListening();
+    };
+    const abandon = (reason: unknown): void => {
+      release();
+      reject(reason);
+      onAbandoned?.(reason);
+    };
+    const stopListening = onAbort(signal, abandon);
+    const timer = timeoutMs < Number.POSITIVE_INFINITY ? clock.setTimer(() => abandon(late()), timeoutMs) : undefined;
+    Promise.try(work).finally(release).then(resolve, reject);
   });
-  const stopListening = onAbort(signal, (reason) => own.abort(reason));
-  // Node fires a longer timer at once, so a timeout above 24 days counts as none.
-  const timer = timeoutMs <= longestDelayMs ? setTimeout(() => own.abort(late()), timeoutMs) : undefined;
-  try {
-    return await Promise.race([work(own.signal), abandoned]);
-  } finally {
-    clearTimeout(timer);
-    stopListening();
-  }
+}
+
+/** Like `withDeadline`. `work` gets a signal of its own, which aborts at the same time, so that its listeners do not outlive the call. */
+export function cancellable<T>(
+  work: (signal: AbortSignal) => T | Promise<T>,
+  limits: Limits,
+  late: () => unknown = () => new Error(`no response within ${Math.round(limits.timeoutMs!)} ms`),
+): Promise<T> {
+  const own = new AbortController();
+  const abort = (reason: unknown): void => own.abort(reason);
+  return withDeadline(() => work(own.signal), limits, late, abort);
+}
+
+/** Settles like `work`, unless the timeout or the signal of a user's call comes first. */
+export async function withCallOptions<T>(work: Promise<T>, clock: Clock, options?: CallOptions): Promise<T> {
+  // A failure of `work` must count as handled even if an option rejects the call.
+  work.catch(() => {});
+  const timeoutMs = toNumber('timeoutMs', options?.timeoutMs ?? Number.POSITIVE_INFINITY);
+  const late = (): Error => new TimeoutError('the operation did not finish in time', { retryable: true });
+  return withDeadline(() => work, { signal: options?.signal, timeoutMs, clock }, late);
+}
+
+/** Whether `work` resolves or rejects in time. */
+export function settlesWithin(timeoutMs: number, work: unknown, clock?: Limits['clock']): Promise<boolean> {
+  const settles = () => Promise.allSettled([work]).then(() => true);
+  return withDeadline(settles, { timeoutMs, clock }, () => null).catch(() => false);
 }

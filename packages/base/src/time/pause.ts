@@ -3,7 +3,7 @@ import type { Clock, Timer } from '../contracts/clock.js';
 import { longestDelayMs } from './system-clock.js';
 
 /** Not `systemClock`, which waits for the rest if a timer fires early. Tests stub `setTimeout` to skip the delays of retries. */
-const plainTimers: Pick<Clock, 'setTimer'> = {
+export const plainTimers: Pick<Clock, 'setTimer'> = {
   setTimer(callback, delayMs) {
     const timer = setTimeout(callback, Math.min(delayMs, longestDelayMs));
     return { cancel: () => clearTimeout(timer) };

@@ -1,11 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { hostAndPort } from '@raft/base/helpers';
+import { hostAndPort, settlesWithin } from '@raft/base/helpers';
 import { exitReasonIn } from './log-tail.js';
 import type { MemberConfig } from './members.js';
 import type { NodeReport } from './report.js';
-import { settlesWithin } from './wait.js';
 
 const startTimeoutMs = 30_000;
 /** Longer than a node's own timeout for a graceful stop. */
@@ -95,7 +94,7 @@ export class MemberProcess {
       child.once('exit', resolve);
       child.once('error', resolve);
     }).then(() => this.#ended(child));
-    const inTime = await settlesWithin(served, startTimeoutMs);
+    const inTime = await settlesWithin(startTimeoutMs, served);
     if (!inTime) await this.kill();
     this.#serving = inTime && (await served);
     if (this.#serving) return;
@@ -116,7 +115,7 @@ export class MemberProcess {
     this.#ending = true;
     // Closing the IPC channel requests a stop on every platform.
     if (this.#child?.connected === true) this.#child.disconnect();
-    if (!(await settlesWithin(this.#exited, stopTimeoutMs))) await this.kill();
+    if (!(await settlesWithin(stopTimeoutMs, this.#exited))) await this.kill();
   }
 
   async #ended(child: ChildProcess): Promise<void> {

@@ -15,12 +15,3 @@ export async function until<T>(
     await sleep(20);
   }
 }
-
-/** Resolves to `false` when the promise has not settled after `timeoutMs`. */
-export async function settlesWithin(promise: Promise<unknown>, timeoutMs: number): Promise<boolean> {
-  const gone = new AbortController();
-  const late = sleep(timeoutMs, false, { signal: gone.signal }).catch(() => false);
-  const settled = await Promise.race([promise.then(() => true), late]);
-  gone.abort();
-  return settled;
-}

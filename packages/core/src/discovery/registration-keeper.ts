@@ -1,5 +1,5 @@
 import type { DiscoveredNode, Logger, LoggerLike } from '@raft/base';
-import { reduceError, toLogger } from '@raft/base/helpers';
+import { Backoff, reduceError, toLogger } from '@raft/base/helpers';
 
 /**
  * What a renewal found. `restored`: the registration was lost, and has been written again. `replaced`: a newer process
@@ -48,7 +48,7 @@ export class RegistrationKeeper {
   #isBusy = false;
   #isCheckDue = false;
   #isClosed = false;
-  #pauseMs = firstPauseMs;
+  readonly #backoff = new Backoff(null, { firstMs: firstPauseMs, maxMs: lastPauseMs, jitter: (ms) => ms });
   #isFailing = false;
   #isReplaced = false;
 
@@ -110,7 +110,7 @@ export class RegistrationKeeper {
   }
 
   #renewOnSchedule(): void {
-    this.#pauseMs = firstPauseMs;
+    this.#backoff.reset();
     void this.#renew();
   }
 
@@ -129,8 +129,7 @@ export class RegistrationKeeper {
     if (signal.aborted) return;
 
     const isSound = renewal.state === 'renewed' || renewal.state === 'replaced';
-    const pauseMs = Math.min(this.#pauseMs, intervalMs);
-    if (!isSound) this.#pauseMs = Math.min(2 * this.#pauseMs, lastPauseMs);
+    const pauseMs = Math.min(isSound ? this.#backoff.boundMs : this.#backoff.nextMs(), intervalMs);
     const resume = (): void => {
       this.#isBusy = false;
       if (this.#isCheckDue || renewal.state === 'failed') void this.#renew();

@@ -8,7 +8,7 @@ import type {
   LoggerLike,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { cancellable, pause, reduceError, toLogger } from '@raft/base/helpers';
+import { Backoff, cancellable, pause, reduceError, toLogger } from '@raft/base/helpers';
 import { isOwn } from './own-registration.js';
 
 /** The registered nodes at a position in the registry's history. Of several entries with one id, the last counts. */
@@ -165,7 +165,7 @@ class RegistryDiscovery implements Discovery {
     const ended = signal === undefined ? this.#ending.signal : AbortSignal.any([this.#ending.signal, signal]);
     const known = new Map<string, DiscoveredNode>();
     let position: string | undefined;
-    let pauseMs = firstPauseMs;
+    const backoff = new Backoff(null, { firstMs: firstPauseMs, maxMs: lastPauseMs });
     // After an outage the registry may have expired live nodes. They get a grace period to register again before they
     // count as removed.
     let wasAway = false;
@@ -191,7 +191,7 @@ class RegistryDiscovery implements Discovery {
         position = view.position;
         // Reset the retry delay only after a long poll has succeeded. The first request does not wait, and may work
         // even if long polls always fail.
-        if (hasWaited) pauseMs = firstPauseMs;
+        if (hasWaited) backoff.reset();
         yield* changes;
         // Clear `incomplete` only now that the caller has consumed all changes. Otherwise it could bootstrap a cluster
         // from a partial list.
@@ -205,9 +205,9 @@ class RegistryDiscovery implements Discovery {
         position = undefined;
         wasAway = true;
         this.#failure = this.#failed(error).message;
-        if (logger) toLogger(logger).warn({ err: error, pauseMs }, `${name} request failed; retrying`);
-        await pause(pauseMs * (0.5 + Math.random() / 2), ended);
-        pauseMs = Math.min(2 * pauseMs, lastPauseMs);
+        const delayMs = backoff.nextMs();
+        if (logger) toLogger(logger).warn({ err: error, pauseMs: backoff.boundMs }, `${name} request failed; retrying`);
+        await pause(delayMs, ended);
       }
     }
   }

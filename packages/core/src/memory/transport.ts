@@ -1,4 +1,11 @@
-import { type Message, type PeerAddress, RaftError, type Transport, type TransportContext } from '@raft/base';
+import {
+  type LossCause,
+  type Message,
+  type PeerAddress,
+  RaftError,
+  type Transport,
+  type TransportContext,
+} from '@raft/base';
 
 interface Port {
   readonly address: string;
@@ -65,6 +72,14 @@ export class MemoryNetwork {
     return null;
   }
 
+  /** @internal Who is at the address of `to`, after a message was not delivered there. */
+  causeAt({ context }: Port, to: PeerAddress): LossCause {
+    const { identity } = this.ports.get(`${to.address}:${to.port}`)?.context ?? {};
+    if (identity === undefined || this.isCut(context.identity.nodeId, to.id)) return {};
+    if (identity.nodeId !== to.id) return { otherNodeId: identity.nodeId };
+    return { isOtherCluster: identity.clusterId !== context.identity.clusterId };
+  }
+
   /** @internal */
   identify({ context }: Port, { address, port }: Pick<Port, 'address' | 'port'>): string {
     const { identity } = this.ports.get(`${address}:${port}`)?.context ?? {};
@@ -116,8 +131,9 @@ export function memoryTransport({ network, host = 'memory', port = 0 }: MemoryTr
       const problem = peer === undefined ? 'its address is not known' : network.deliver(opened, peer, message);
       if (problem !== null) {
         const { context } = opened;
+        const cause = peer && network.causeAt(opened, peer);
         context.clock.defer(() => {
-          if (opened?.context === context) context.onUnreachable(to, problem);
+          if (opened?.context === context) context.onUnreachable(to, problem, cause);
         });
       }
     },

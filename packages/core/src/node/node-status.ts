@@ -30,7 +30,7 @@ import {
   type RaftEventType,
   type StateAccess,
   shown,
-  within,
+  withCallOptions,
 } from '@raft/base/helpers';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { healthStatus } from './health/status.js';
@@ -139,7 +139,7 @@ export abstract class ReportingNode {
       lifecycle.throwIfClosed(error);
       throw error;
     });
-    return within(entries, this.parts.options.clock, options);
+    return withCallOptions(entries, this.parts.options.clock, options);
   }
 
   /** The members and their status, as this node sees them. */
@@ -209,7 +209,7 @@ export abstract class ReportingNode {
 
   /** Runs the health checks now. */
   async healthCheck(options?: CallOptions): Promise<HealthStatus> {
-    await within(this.parts.monitor.check(), this.parts.options.clock, options);
+    await withCallOptions(this.parts.monitor.check(), this.parts.options.clock, options);
     return this.health();
   }
 

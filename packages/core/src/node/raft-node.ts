@@ -24,7 +24,7 @@ import {
   sharesMemory,
   shown,
   shownNumber,
-  within,
+  withCallOptions,
 } from '@raft/base/helpers';
 import type { Replica } from '../consensus/replica.js';
 import { encodeBackup } from '../offline/backup-format.js';
@@ -462,7 +462,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    */
   async compact(options?: CallOptions): Promise<void> {
     this.lifecycle.running();
-    await within(this.compactStorage(), this.options.clock, options);
+    await withCallOptions(this.compactStorage(), this.options.clock, options);
   }
 
   private async compactStorage(): Promise<void> {

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/base';
+import { OptionRules, wantedOf } from '@raft/base/helpers';
 
 /** Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`. */
 export type OptionRule = (value: unknown) => string | undefined;
@@ -7,10 +7,8 @@ export const isBoolean: OptionRule = (value) => (typeof value === 'boolean' ? un
 
 /** An integer number of `unit` from `min` to `max`, inclusive. */
 export function between(min: number, max: number, unit = 'bytes'): OptionRule {
-  return (value) => {
-    if (Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max) return undefined;
-    return `must be a whole number of ${unit} from ${min} to ${max}, not ${String(value)}`;
-  };
+  return (value) =>
+    wantedOf({ min, max }, value) && `must be a whole number of ${unit} from ${min} to ${max}, not ${String(value)}`;
 }
 
 /** A file or directory path. Rejects names that libraries treat specially, such as `:memory:`. */
@@ -24,7 +22,7 @@ export const isPath: OptionRule = (value) => {
 export const isLogger: OptionRule = (value) =>
   typeof value === 'object' && value !== null && 'warn' in value ? undefined : 'must be a Logger';
 
-export interface OptionRules {
+interface StoreRules {
   /** One rule for every option, by name. */
   readonly rules: Readonly<Record<string, OptionRule>>;
   /** The required options, each with a description. */
@@ -32,18 +30,15 @@ export interface OptionRules {
 }
 
 /** Throws `RAFT_INVALID_CONFIG`, listing all problems. `factory` names the function that received the options. */
-export function checkOptions(factory: string, options: object, { rules, required }: OptionRules): void {
-  const given = new Map<string, unknown>(Object.entries(options).filter(([, value]) => value !== undefined));
-  const problems = Object.entries(required).flatMap(([name, what]) =>
-    given.has(name) ? [] : `${name}: required, ${what}`,
-  );
-  for (const [name, value] of given) {
-    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
-    const problem = rule === undefined ? `unknown; the options are ${Object.keys(rules).join(', ')}` : rule(value);
-    if (problem !== undefined) problems.push(`${name}: ${problem}`);
-  }
-  if (problems.length === 0) return;
-  throw new RaftError('RAFT_INVALID_CONFIG', `${factory}: ${problems.join('; ')}`, { details: { problems } });
+export function checkOptions(factory: string, options: object, { rules, required }: StoreRules): void {
+  const given = options as Readonly<Record<string, unknown>>;
+  const types = Object.fromEntries(Object.keys(rules).map((name) => [name, 'unknown' as const]));
+  const named = new OptionRules({ call: factory, types });
+  const problems = Object.entries(rules).flatMap(([name, rule]) => {
+    const problem = given[name] === undefined ? required[name] && `required, ${required[name]}` : rule(given[name]);
+    return problem === undefined ? [] : `${name}: ${problem}`;
+  });
+  named.checkAll(options, [...problems, ...named.unknownIn(options)]);
 }
 
 /** Merges the options over their defaults, ignoring those that are `undefined`. */

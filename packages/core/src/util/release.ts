@@ -1,4 +1,5 @@
 import type { Clock } from '@raft/base';
+import { settlesWithin } from '@raft/base/helpers';
 
 /**
  * How long a stop waits for a call of the transport before it releases the rest. A few such waits fit
@@ -17,11 +18,5 @@ export async function ignoringFailure(release: () => unknown): Promise<void> {
 
 /** Like `ignoringFailure`, but resolves with false if the call is still pending after `limitMs`. */
 export function endsInTime(release: () => unknown, clock: Clock, limitMs = releaseWithinMs): Promise<boolean> {
-  return new Promise((resolve) => {
-    const timer = clock.setTimer(() => resolve(false), limitMs);
-    void ignoringFailure(release).then(() => {
-      timer.cancel();
-      resolve(true);
-    });
-  });
+  return settlesWithin(limitMs, ignoringFailure(release), clock);
 }

@@ -1,23 +1,29 @@
-import { RaftError } from '@raft/base';
+import { OptionRules } from '@raft/base/helpers';
 import { limitRanges } from '../store/limits.js';
-import { isObject, optionalIntegerProblem, type Problem, unknownFieldProblem } from './fields.js';
+import { isObject } from './fields.js';
+
+const rangeOf = ([min, max]: readonly [number, number?]) => ({ min, ...(max !== undefined && { max }) });
+
+const rules = new OptionRules({
+  call: 'KvStateMachine',
+  types: {
+    quotaBytes: rangeOf(limitRanges.quotaBytes),
+    history: (value) => (isObject(value) ? undefined : 'an object'),
+  },
+});
+
+const historyRules = new OptionRules({
+  types: {
+    maxChanges: rangeOf(limitRanges.historyMaxChanges),
+    maxBytes: rangeOf(limitRanges.historyMaxBytes),
+    maxAgeMs: rangeOf(limitRanges.historyMaxAgeMs),
+  },
+});
 
 /** Validates the options of `KvStateMachine`. */
 export function checkOptions(options: unknown): void {
-  const problem = optionsProblem(options);
-  if (problem !== undefined) throw new RaftError('RAFT_INVALID_CONFIG', `KvStateMachine: ${problem}`);
-}
-
-function optionsProblem(options: unknown): Problem {
-  if (!isObject(options)) return 'the options must be an object';
-  const { quotaBytes, history = {} } = options;
-  if (!isObject(history)) return 'history must be an object';
-  return (
-    unknownFieldProblem('the object of options', options, ['quotaBytes', 'history']) ??
-    unknownFieldProblem('history', history, ['maxChanges', 'maxBytes', 'maxAgeMs']) ??
-    optionalIntegerProblem('quotaBytes', quotaBytes, ...limitRanges.quotaBytes) ??
-    optionalIntegerProblem('history.maxChanges', history.maxChanges, ...limitRanges.historyMaxChanges) ??
-    optionalIntegerProblem('history.maxBytes', history.maxBytes, ...limitRanges.historyMaxBytes) ??
-    optionalIntegerProblem('history.maxAgeMs', history.maxAgeMs, ...limitRanges.historyMaxAgeMs)
-  );
+  if (!isObject(options)) throw rules.invalid(['the options must be an object']);
+  const history = isObject(options.history) ? options.history : {};
+  const ofHistory = [...historyRules.problemsOf(history), ...historyRules.unknownIn(history)];
+  rules.checkAll(options, [...rules.unknownIn(options), ...ofHistory.map((problem) => `history.${problem}`)]);
 }

@@ -1,5 +1,7 @@
 /** Decides which of the processes that share a directory runs its member: the one that gets the lock of the store. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Backoff } from '@raft/base/helpers';
 import { RaftError, type Storage } from '@raft/core';
 import { isServed } from '../local/address.js';
 import { patientReport } from '../member/until-current.js';
@@ -19,12 +21,13 @@ export interface Contender<Node> {
 const portPatienceMs = 3_000;
 /** How long to wait for a database that is read-only, as in a switchover. */
 const readOnlyPatienceMs = 30_000;
-const pauseMs = { first: 10, last: 250 };
+const pauses = { firstMs: 10, maxMs: 250, factor: 1.2, jitter: (ms: number) => ms * (0.5 + Math.random()) };
 
 /** Returns the started node, or null if another process serves the directory. */
 export async function contend<Node>(contender: Contender<Node>): Promise<Node | null> {
   const { dir, signal } = contender;
   const waiting = patientReport(contender.report);
+  const backoff = new Backoff(null, pauses);
   let storage: Storage | undefined;
   let obstacle: { readonly patienceMs: number; readonly since: number } | undefined;
   for (let attempt = 0; ; attempt++) {
@@ -41,7 +44,7 @@ export async function contend<Node>(contender: Contender<Node>): Promise<Node | 
       if (obstacle?.patienceMs !== patienceMs) obstacle = { patienceMs, since: performance.now() };
       if (performance.now() - obstacle.since >= patienceMs) throw error;
     }
-    await sleep(Math.min(pauseMs.last, pauseMs.first * 1.2 ** attempt) * (0.5 + Math.random()), null, { signal });
+    await sleep(backoff.nextMs(), null, { signal });
   }
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { DiscoveredNode, Discovery } from '@raft/core';
 import { during } from '../kit/outage.js';
-import { defaultPatienceMs, within } from '../kit/waiting.js';
+import { defaultPatienceMs, mustSettle } from '../kit/waiting.js';
 import type { DiscoveryConformance, DiscoveryPlace } from './options.js';
 import { TestWatch } from './test-watch.js';
 
@@ -62,7 +62,7 @@ export class TestRegistry {
   async close(): Promise<void> {
     const stops = this.made.map((discovery) => Promise.allSettled([discovery.stop()]));
     // Each gets its own time, because a registry may serve one after another.
-    for (const stop of stops) await within(this.patienceMs, stop, 'stop must resolve, also while a watch is open');
+    for (const stop of stops) await mustSettle(this.patienceMs, stop, 'stop must resolve, also while a watch is open');
     for (const [one] of await Promise.all(stops)) if (one.status === 'rejected') throw one.reason;
   }
 }

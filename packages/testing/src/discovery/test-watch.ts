@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import type { DiscoveredNode, DiscoveryChange } from '@raft/core';
-import { within } from '../kit/waiting.js';
+import { mustSettle } from '../kit/waiting.js';
 
 /** Reads a watch, and names the rule if an expected change does not come. */
 export class TestWatch {
@@ -51,7 +51,7 @@ export class TestWatch {
   }
 
   private expect<T>(work: Promise<T>, rule: string): Promise<T> {
-    const result = within(this.patienceMs, work, rule);
+    const result = mustSettle(this.patienceMs, work, rule);
     // A case awaits the result only after it has caused the change.
     result.catch(() => {});
     return result;

@@ -1,24 +1,12 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { settlesWithin } from '@raft/base/helpers';
 
 /** How long a kit waits for something that must happen. */
 export const defaultPatienceMs = 30_000;
 
-/** Whether `work` resolves or rejects in time. */
-export async function settlesWithin(limitMs: number, work: Promise<unknown>): Promise<boolean> {
-  const timer = new AbortController();
-  try {
-    return await Promise.race([
-      Promise.allSettled([work]).then(() => true),
-      sleep(limitMs, false, { signal: timer.signal }),
-    ]);
-  } finally {
-    timer.abort();
-  }
-}
-
 /** The result of `work`. If it stays pending, fails with `rule` before the runner's timeout, which would name none. */
-export async function within<T>(limitMs: number, work: Promise<T>, rule: string): Promise<T> {
+export async function mustSettle<T>(limitMs: number, work: Promise<T>, rule: string): Promise<T> {
   assert.ok(await settlesWithin(limitMs, work), `${rule} (waited ${limitMs} ms)`);
   return work;
 }

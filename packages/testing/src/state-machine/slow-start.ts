@@ -1,6 +1,6 @@
 import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { promiseHooks } from 'node:v8';
-import { startStream } from '@raft/base/helpers';
+import { cancellable, startStream } from '@raft/base/helpers';
 
 /** A state machine may make its commands wait for its capture, so the delay must end by itself. */
 export const maxDelayMs = 250;
@@ -8,15 +8,8 @@ export const maxDelayMs = 250;
 const patienceMs = 10_000;
 
 /** The result of `work`, or undefined if it fails or is stuck, as a right stream can be after `startSlowly`. */
-export async function unlessDisturbed<T>(work: () => Promise<T>): Promise<T | undefined> {
-  const timer = new AbortController();
-  try {
-    return await Promise.race([work(), sleep(patienceMs, undefined, { signal: timer.signal })]);
-  } catch {
-    return undefined;
-  } finally {
-    timer.abort();
-  }
+export function unlessDisturbed<T>(work: () => Promise<T>): Promise<T | undefined> {
+  return cancellable(work, { timeoutMs: patienceMs }).catch(() => undefined);
 }
 
 /**

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { LocalIdentity } from '@raft/core';
-import { defaultPatienceMs, eventually, within } from '../kit/waiting.js';
+import { defaultPatienceMs, eventually, mustSettle } from '../kit/waiting.js';
 import type { TestCertificates } from './certificates.js';
 import type { TransportConformance, TransportFixture, TransportSettings } from './fixture.js';
 import { RecordingLogger } from './recording-logger.js';
@@ -123,6 +123,6 @@ export class TestCluster {
   }
 
   private stop(node: TestNode): Promise<void> {
-    return within(this.patienceMs, node.stop(), 'stop must close every connection, and not wait for a peer');
+    return mustSettle(this.patienceMs, node.stop(), 'stop must close every connection, and not wait for a peer');
   }
 }

@@ -3,6 +3,7 @@ import {
   type Clock,
   type LocalIdentity,
   type Logger,
+  type LossCause,
   type Message,
   type Sender,
   silentLogger,
@@ -22,6 +23,7 @@ export interface Reachability {
   readonly peerId: string;
   readonly reachable: boolean;
   readonly reason: string;
+  readonly cause?: LossCause;
 }
 
 export interface TestNodeOptions {
@@ -70,8 +72,8 @@ export class TestNode {
       ...(maxCommandBytes !== undefined && { maxCommandBytes }),
       onMessage: (from, message) => this.record(() => this.received.push({ from, message })),
       onReachable: (peerId) => this.record(() => this.reachability.push({ peerId, reachable: true, reason: '' })),
-      onUnreachable: (peerId, reason) =>
-        this.record(() => this.reachability.push({ peerId, reachable: false, reason })),
+      onUnreachable: (peerId, reason, cause) =>
+        this.record(() => this.reachability.push({ peerId, reachable: false, reason, ...(cause && { cause }) })),
     });
   }
 

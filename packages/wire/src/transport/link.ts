@@ -21,7 +21,7 @@ export interface LinkEvents {
   /** A connection or a dial has failed; with a `problem` if the settings of the two nodes may differ. */
   onFailed(problem: AddressProblem | undefined): void;
   /** Messages were or may have been dropped. */
-  onLoss(reason: string): void;
+  onLoss(reason: string | RaftError): void;
 }
 
 /**
@@ -35,7 +35,7 @@ type State =
   | { readonly name: 'idle' }
   | { readonly name: 'dialling'; readonly connection: Dialled; replacement?: Dialled | undefined }
   | { readonly name: 'up'; readonly connection: Dialled; readonly since: number; replacement: Dialled | undefined }
-  | { readonly name: 'backoff'; readonly timer: Timer; readonly reason: string; wanted: boolean }
+  | { readonly name: 'backoff'; readonly timer: Timer; readonly reason: RaftError; wanted: boolean }
   | { readonly name: 'closed' };
 
 /** A connection that lasted this long was stable, so the next dial needs no backoff. */
@@ -342,13 +342,13 @@ export class Link {
       this.backoff.reset();
       this.state = { name: 'idle' };
     } else {
-      this.backOff(reason.message);
+      this.backOff(reason);
     }
-    this.events.onLoss(reason.message);
+    this.events.onLoss(reason);
     if (reason.code === 'RAFT_CONNECTION_FAILED') this.events.onClosed(state.name === 'up');
   }
 
-  private backOff(reason: string): void {
+  private backOff(reason: RaftError): void {
     const timer = this.environment.context.clock.setTimer(() => this.endBackoff(), this.backoff.next());
     this.state = { name: 'backoff', timer, reason, wanted: false };
   }

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@raft/core';
+import type { Clock, LossCause, RaftError, Timer } from '@raft/base';
 
 /** Losses within this many milliseconds after a report are reported together. */
 const windowMs = 100;
@@ -8,18 +8,18 @@ const windowMs = 100;
  * is followed by a report. Reports are never synchronous, because the sender is not re-entrant.
  */
 export class LossReport {
-  private reason: string | undefined;
+  private reason: string | RaftError | undefined;
   private timer: Timer | undefined;
   private scheduled = false;
   private stopped = false;
 
   constructor(
     private readonly clock: Clock,
-    private readonly report: (reason: string) => void,
+    private readonly report: (reason: string, cause: LossCause) => void,
   ) {}
 
   /** Records that a message was or may have been lost. */
-  add(reason: string): void {
+  add(reason: string | RaftError): void {
     this.reason ??= reason;
     if (this.timer !== undefined || this.scheduled) return;
     this.scheduled = true;
@@ -54,6 +54,12 @@ export class LossReport {
       this.timer = undefined;
       this.deliver();
     }, windowMs);
-    this.report(reason);
+    if (typeof reason === 'string') this.report(reason, {});
+    else this.report(reason.message, causeOf(reason));
   }
+}
+
+function causeOf({ code, details: { otherNodeId } }: RaftError): LossCause {
+  if (code === 'RAFT_CLUSTER_MISMATCH') return { isOtherCluster: true };
+  return typeof otherNodeId === 'string' ? { otherNodeId } : {};
 }

@@ -1,5 +1,5 @@
-import { isLoopbackHost, transportDefaults } from '@raft/base/helpers';
-import { RaftError, type TlsOptions } from '@raft/core';
+import { isLoopbackHost, OptionRules, transportDefaults } from '@raft/base/helpers';
+import type { TlsOptions } from '@raft/core';
 import type { CircuitLimits } from '@raft/resilience';
 import { defaultPeerNames, isPeerName } from './peer-names.js';
 import { protectionProblems } from './protection.js';
@@ -128,11 +128,8 @@ export function resolveOptions(name: string, options: TransportOptions): Transpo
     maxMessageBytes,
     compression: { ...transportDefaults.compression, ...defined(options.compression ?? {}) },
   };
-  const problems = problemsOf(settings);
-  if (problems.length === 0) return settings;
-  throw new RaftError('RAFT_INVALID_CONFIG', `the ${name} transport cannot use ${problems.join('; ')}`, {
-    details: { problems },
-  });
+  checkSettings(name, settings);
+  return settings;
 }
 
 /** An option set to undefined is an option left out. */
@@ -140,31 +137,35 @@ function defined<T extends object>(options: T): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
 }
 
-function problemsOf(settings: TransportSettings): string[] {
-  const { compression, maxMessageBytes } = settings;
-  const ranges: readonly (readonly [string, number, number, number])[] = [
-    ['port', settings.port, 0, 65_535],
-    ['advertisePort', settings.advertisePort ?? 1, 1, 65_535],
-    ['maxMessageBytes', maxMessageBytes, 65_536, 1024 * mebibyte],
-    ['timeoutMs', settings.timeoutMs, 1, maxTimerMs],
-    ['connectionTimeoutMs', settings.connectionTimeoutMs, 1, maxTimerMs],
-    ['idleTimeoutMs', settings.idleTimeoutMs, 0, maxTimerMs],
-    ['keepAliveIntervalMs', settings.keepAliveIntervalMs, 1, maxTimerMs],
-    ['keepAliveTimeoutMs', settings.keepAliveTimeoutMs, 1, maxTimerMs],
-    ['maxConnections', settings.maxConnections, 1, 1_000_000],
-    ['maxQueueBytes', settings.maxQueueBytes, maxMessageBytes, Number.MAX_SAFE_INTEGER],
-    ['compression.level', compression.level, 1, 9],
-    ['compression.thresholdBytes', compression.thresholdBytes, 0, Number.MAX_SAFE_INTEGER],
-  ];
-  const problems = ranges
-    .filter(([, value, min, max]) => !(Number.isInteger(value) && value >= min && value <= max))
-    .map(([name, value, min, max]) => `${name} = ${value}, which is not an integer from ${min} to ${max}`);
-  if (settings.host === '') problems.push('an empty host');
-  if (settings.advertiseAddress === '') problems.push('an empty advertiseAddress');
+function checkSettings(name: string, settings: TransportSettings): void {
+  const { level, thresholdBytes } = settings.compression;
+  const timer = { min: 1, max: maxTimerMs };
+  const types = {
+    port: { min: 0, max: 65_535 },
+    advertisePort: { min: 1, max: 65_535 },
+    maxMessageBytes: { min: 65_536, max: 1024 * mebibyte },
+    timeoutMs: timer,
+    connectionTimeoutMs: timer,
+    idleTimeoutMs: { ...timer, min: 0 },
+    keepAliveIntervalMs: timer,
+    keepAliveTimeoutMs: timer,
+    maxConnections: { min: 1, max: 1_000_000 },
+    maxQueueBytes: { min: settings.maxMessageBytes },
+    'compression.level': { min: 1, max: 9 },
+    'compression.thresholdBytes': { min: 0 },
+  };
+  const problems: string[] = [];
+  if (settings.host === '') problems.push('host: must not be empty');
+  if (settings.advertiseAddress === '') problems.push('advertiseAddress: must not be empty');
   const { peerNames = defaultPeerNames } = settings.tls ?? {};
   if (!Array.isArray(peerNames) || peerNames.length === 0 || !peerNames.every(isPeerName)) {
     const examples = "'{id}.raft.svc', '*.raft.svc' or 'spiffe://example.org/{id}'";
-    problems.push(`peerNames = ${JSON.stringify(peerNames)}, which is not a list of names such as ${examples}`);
+    problems.push(`peerNames: must be a list of names such as ${examples}, not ${JSON.stringify(peerNames)}`);
   }
-  return [...problems, ...protectionProblems(settings)];
+  const advertisePort = settings.advertisePort ?? undefined;
+  const flat = { ...settings, advertisePort, 'compression.level': level, 'compression.thresholdBytes': thresholdBytes };
+  new OptionRules({ call: `the ${name} transport cannot use these options`, types }).checkAll(flat, [
+    ...problems,
+    ...protectionProblems(settings),
+  ]);
 }

@@ -172,7 +172,7 @@ export class Outbound implements DialEvents {
     const { clusterSecret, allowUnauthenticated } = this.environment.settings;
     const reply = decodeHandshakeReply(payload);
     const handshakeResult = checkReply(reply, this.hello);
-    if (!handshakeResult.accepted) this.down(refusalError(handshakeResult.refusal));
+    if (!handshakeResult.accepted) this.down(refusalError(handshakeResult.refusal, reply.nodeId));
     else if (clusterSecret === undefined) this.up(reply);
     else if (reply.nonce.length > 0) this.unproved = { reply, bytes: payload };
     else if (allowUnauthenticated) this.up(reply);
@@ -275,7 +275,8 @@ export class Outbound implements DialEvents {
   }
 
   private onError(cause: Error): void {
-    const details = { isBrokenOff: this.agreement === undefined && isBrokenOff(cause) };
+    const isBroken = this.agreement === undefined && isBrokenOff(cause);
+    const details = { ...(cause instanceof RaftError && cause.details), isBrokenOff: isBroken };
     this.fail('RAFT_CONNECTION_FAILED', this.withNameProblem(messageOf(cause)), { cause, details });
   }
 

@@ -30,9 +30,9 @@ export class Peer {
   ) {
     const { context, circuits } = environment;
     this.circuit = circuits.to(address.id);
-    this.losses = new LossReport(context.clock, (reason) => {
+    this.losses = new LossReport(context.clock, (reason, cause) => {
       this.reachable = false;
-      context.onUnreachable(address.id, reason);
+      context.onUnreachable(address.id, reason, cause);
     });
   }
 

@@ -20,7 +20,7 @@ const makeSecret = 'Make a secret with `openssl rand -base64 32`, and give the s
 
 const isSecret = (value: unknown): boolean => typeof value === 'string' && withoutLineEnds(value) !== '';
 
-/** Each completes "the transport cannot use …", and quotes no secret. */
+/** Each completes "the transport cannot use these options: …", and quotes no secret. */
 export function protectionProblems(settings: PortSettings): string[] {
   const { clusterSecret, previousClusterSecrets: previous, allowUnauthenticated } = settings;
   if (clusterSecret !== undefined && !isSecret(clusterSecret)) {

@@ -9,7 +9,6 @@ import nodeTls, {
 } from 'node:tls';
 import { RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
 import { anyNode } from '../handshake/handshake.js';
-import { mismatch } from '../released-wording.js';
 import { idIn, isNamed } from './peer-names.js';
 
 /** The current credentials. */
@@ -110,8 +109,9 @@ export function wrongName(
   const parsed = new X509Certificate(certificate.raw);
   if (isNamed(parsed, peerId, peerNames)) return undefined;
   const id = idIn(parsed, peerNames);
-  const found = id === undefined ? '' : `: ${mismatch.otherNode(id)}`;
-  return new Error(`the peer's certificate is not valid for node ${peerId}${found}`);
+  const found = id === undefined ? '' : `: ${id} is at this address`;
+  const message = `the peer's certificate is not valid for node ${peerId}${found}`;
+  return new RaftError('RAFT_IDENTITY_CONFLICT', message, { details: { otherNodeId: id } });
 }
 
 /** The OIDs of the extended key usages (RFC 5280). */

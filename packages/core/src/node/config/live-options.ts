@@ -1,6 +1,7 @@
 import { defaultTuning, type OptionChange, type OptionChanges, type RaftTuning } from '@raft/base';
 import { tuningEntries } from '@raft/base/helpers';
-import { invalidOptions, type RaftNodeOptions, type ResolvedOptions, resolveOptions } from './options.js';
+import { type RaftNodeOptions, type ResolvedOptions, resolveOptions } from './options.js';
+import { tuningRules } from './tuning-ranges.js';
 
 /** A node's options as one shared object. Run-time changes are made in place, so every component sees them. */
 export class LiveOptions<C, R, Q, A> {
@@ -25,7 +26,7 @@ export class LiveOptions<C, R, Q, A> {
       ...unknown.map((name) => `${name} is not an option that can be changed`),
       ...changed.filter(([, option]) => !option.live).map(([name]) => `${name} needs a restart`),
     ];
-    if (problems.length > 0) throw invalidOptions(problems, false);
+    if (problems.length > 0) throw tuningRules.invalid(problems, false);
     this.given = given;
     const changes: { [name: string]: OptionChange } = {};
     for (const [name] of changed) {

@@ -1,5 +1,5 @@
 import type { RaftTuning } from '@raft/base';
-import { tuningEntries } from '@raft/base/helpers';
+import { OptionRules, tuningEntries } from '@raft/base/helpers';
 
 /**
  * The sizes and counts that have a fraction, rounded up. Arithmetic makes such values, and a loop over a fraction of a
@@ -14,13 +14,12 @@ export function roundedAmounts(tuning: Partial<RaftTuning>): Partial<RaftTuning>
   return Object.fromEntries(rounded);
 }
 
-/** Returns one message for each option whose value has the wrong type or is out of range. */
-export function rangeProblems(tuning: RaftTuning): string[] {
-  return tuningEntries.flatMap(([name, { default: standard, min, max = Infinity }]) => {
-    const value: unknown = tuning[name];
-    if (typeof value !== typeof standard) return `${name} must be a ${typeof standard}`;
-    if (typeof value !== 'number') return [];
-    if (!Number.isFinite(value) || (value <= 0 && value !== min)) return `${name} cannot be ${value}`;
-    return value > max ? `${name} ${value} must be between 0 and ${max}` : [];
-  });
-}
+const types = tuningEntries.map(([name, { default: standard, min, max }]) => {
+  // Most amounts may be as small as they like, but not 0.
+  const aboveZero = (value: unknown) => (Number.isFinite(value) && Number(value) > 0 ? undefined : 'a number above 0');
+  const range = min === undefined ? aboveZero : { min, ...(max !== undefined && { max }), allowsFraction: true };
+  return [name, typeof standard === 'number' ? range : typeof standard];
+});
+
+/** The types and ranges of the tuning options. */
+export const tuningRules = new OptionRules({ call: 'invalid node options', types: Object.fromEntries(types) });

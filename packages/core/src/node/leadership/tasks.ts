@@ -1,5 +1,5 @@
 import type { Timer } from '@raft/base';
-import { callerNames, marked, newMarker } from '@raft/base/helpers';
+import { Backoff, callerNames, marked, newMarker } from '@raft/base/helpers';
 import { hasQuorum } from '../loop/failure-detector.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
@@ -64,7 +64,7 @@ export class LeadershipTasks {
   private isStopped = false;
   private running: Running | null = null;
   private timer: Timer | null = null;
-  private restMs = firstRestMs;
+  private readonly rests = new Backoff(null, { firstMs: firstRestMs, maxMs: longestRestMs, jitter: (ms) => ms });
   private restsUntil = Number.NEGATIVE_INFINITY;
   /** Since when this node has been a leader with a quorum and without a lease; null otherwise. */
   private blockedSince: number | null = null;
@@ -242,10 +242,9 @@ export class LeadershipTasks {
     if (controller.signal.aborted) return;
     const { clock, logger, onThrow } = this.parts;
     const now = clock.now();
-    if (now - since > longestRestMs) this.restMs = firstRestMs;
-    const { restMs } = this;
+    if (now - since > longestRestMs) this.rests.reset();
+    const restMs = this.rests.nextMs();
     this.restsUntil = now + restMs;
-    this.restMs = Math.min(longestRestMs, 2 * restMs);
     logger.error({ err: error, term, restMs }, 'a leadership task has failed; transferring leadership');
     this.end();
     onThrow();

@@ -69,3 +69,24 @@ it('if a registry only guesses node ids, the cluster forms with the ids that the
   expect(membersOn(cluster, 'a')).toMatchObject(ids.map(addressOf));
   for (const id of ids) expect(cluster.node(id).why()).not.toContain('guess');
 });
+
+it('also learns those ids from a transport that gives no cause, and names the node in its reason', async () => {
+  await using cluster = new TestCluster([], { bootstrapExpect: 3 });
+  const registry = new MemoryRegistry();
+  const ids = ['a', 'b', 'c'];
+  for (const id of ids) registry.put({ ...addressOf(id), id: `0-guess-${id}`, isIdGuessed: true });
+  for (const id of ids) {
+    const { address: host, port } = addressOf(id);
+    const inner = memoryTransport({ network: cluster.network, host, port });
+    const start = (context) =>
+      inner.start({
+        ...context,
+        onUnreachable: (peer, reason, cause) =>
+          context.onUnreachable(peer, cause?.otherNodeId ? `no: ${cause.otherNodeId} is at this address` : reason),
+      });
+    await cluster.start(id, { discovery: readOnly(registry), transport: { ...inner, start } });
+  }
+  await cluster.leader();
+  await after(2_000);
+  expect(membersOn(cluster, 'a')).toMatchObject(ids.map(addressOf));
+});

@@ -1,5 +1,5 @@
 import type { CallOptions, Clock, RaftError } from '@raft/base';
-import { onAbort } from '@raft/base/helpers';
+import { withDeadline } from '@raft/base/helpers';
 import type { Committer } from './types.js';
 
 interface Limits {
@@ -48,19 +48,8 @@ export class Deadline {
    */
   race<T>(work: () => Promise<T>): Promise<T> {
     this.check();
-    return new Promise<T>((resolve, reject) => {
-      const release = (): void => {
-        timer.cancel();
-        stopListening();
-      };
-      const end = (): void => {
-        release();
-        reject(this.#reason());
-      };
-      const timer = this.clock.setTimer(end, this.leftMs);
-      const stopListening = onAbort(this.limits.signal, end);
-      work().then(resolve, reject).finally(release);
-    });
+    const limits = { signal: this.limits.signal, timeoutMs: this.leftMs, clock: this.clock };
+    return withDeadline(work, limits, () => this.#reason());
   }
 
   #reason(): unknown {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { settlesWithin } from '@raft/base/helpers';
 import type { Discovery } from '@raft/core';
-import { eventually, settlesWithin, within } from '../../kit/waiting.js';
+import { eventually, mustSettle } from '../../kit/waiting.js';
 import type { TestRegistry } from '../test-registry.js';
 import { type Case, ids, node } from './case.js';
 
@@ -14,7 +15,7 @@ async function attempt<T>(
   call: Promise<T>,
 ): Promise<{ readonly value: T } | undefined> {
   const rule = `${method} must report an outage with RAFT_DISCOVERY_UNAVAILABLE`;
-  const [result] = await within(patienceMs, Promise.allSettled([call]), rule);
+  const [result] = await mustSettle(patienceMs, Promise.allSettled([call]), rule);
   if (result.status === 'fulfilled') return result;
   assert.ok(result.reason?.code === 'RAFT_DISCOVERY_UNAVAILABLE', `${rule}, not with ${result.reason}`);
   return undefined;
@@ -88,7 +89,7 @@ export const outageCases: readonly Case[] = [
         assert.ok(!watch.seen.includes('removed a'), 'the watch reported a registered node as removed');
       });
       await retry(registry, 'register', () => c.register(node('c', 7_001)));
-      await within(registry.patienceMs, outcome, 'a watch that stays open must report the changes after an outage');
+      await mustSettle(registry.patienceMs, outcome, 'a watch that stays open must report the changes after an outage');
     },
   },
 ];

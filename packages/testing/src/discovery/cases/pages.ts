@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { within } from '../../kit/waiting.js';
+import { mustSettle } from '../../kit/waiting.js';
 import type { TestRegistry } from '../test-registry.js';
 import { type Case, ids, node } from './case.js';
 
@@ -14,7 +14,7 @@ async function fill(registry: TestRegistry): Promise<string[]> {
   try {
     while (added.length < (nodes ?? defaultNodes) && performance.now() < end) {
       const listing = registry.list(node(`n${added.length}`, 7_001 + added.length));
-      added.push(await within(registry.patienceMs, listing, 'the registry must take another node'));
+      added.push(await mustSettle(registry.patienceMs, listing, 'the registry must take another node'));
     }
   } catch (error) {
     if (nodes !== undefined || added.length < 4) throw error;
@@ -45,7 +45,7 @@ export const pageCases: readonly Case[] = [
       const missing = new Set(expected);
       const rule = 'a watch must begin with every registered node';
       const all = registry.watch(reader).readUntil((change) => missing.delete(change.node.id) && missing.size === 0);
-      assert.ok(await within(registry.patienceMs, all, rule), rule);
+      assert.ok(await mustSettle(registry.patienceMs, all, rule), rule);
     },
   },
 ];

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { setImmediate as nextIteration, setTimeout as sleep } from 'node:timers/promises';
+import { settlesWithin } from '@raft/base/helpers';
 import { RaftError, type Storage } from '@raft/core';
 import { during, type Outage } from '../../kit/outage.js';
 import { checkRule } from '../../kit/rule.js';
-import { settlesWithin } from '../../kit/waiting.js';
 import { bytes, type CaseContext, caseTimeoutMs, numbered, whileOpen, withStore } from '../fixture.js';
 import type { TestRunner } from '../runner.js';
 import type { StorageSubject } from '../subject.js';

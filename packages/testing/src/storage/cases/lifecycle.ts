@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Storage } from '@raft/core';
-import { within } from '../../kit/waiting.js';
+import { mustSettle } from '../../kit/waiting.js';
 import { bytes, contents, type DefineCase, everything, refusal, rejection, set, whileOpen } from '../fixture.js';
 
 /** Asserts that a store that is not open rejects every operation. */
@@ -86,7 +86,7 @@ export function lifecycleCases(test: DefineCase): void {
     await store.set(bytes('a'), bytes('1'), { sync: true });
     const second = another();
     const refused = rejection(second.open(), 'RAFT_STORAGE_UNAVAILABLE');
-    await within(patienceMs, refused, 'open must reject a store that is in use, and not wait for its lock');
+    await mustSettle(patienceMs, refused, 'open must reject a store that is in use, and not wait for its lock');
     await store.set(bytes('b'), bytes('2'), { sync: true });
     await store.close();
     await second.open();
@@ -101,7 +101,7 @@ export function lifecycleCases(test: DefineCase): void {
     await store.close();
     const second = another();
     const opening = Promise.allSettled([store.open(), second.open()]);
-    const results = await within(patienceMs, opening, 'open must not wait for the lock');
+    const results = await mustSettle(patienceMs, opening, 'open must not wait for the lock');
     await second.close();
     assert.deepEqual(results.map(({ status }) => status).sort(), ['fulfilled', 'rejected']);
   });
@@ -113,7 +113,11 @@ export function lifecycleCases(test: DefineCase): void {
   }) => {
     const second = another();
     const assertRejected = async (): Promise<void> => {
-      await within(patienceMs, rejection(second.open(), 'RAFT_STORAGE_UNAVAILABLE'), 'open must not wait for the lock');
+      await mustSettle(
+        patienceMs,
+        rejection(second.open(), 'RAFT_STORAGE_UNAVAILABLE'),
+        'open must not wait for the lock',
+      );
     };
     await assertRejected();
     await second.close();

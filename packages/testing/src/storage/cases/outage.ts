@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import { settlesWithin } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import { during, type Outage } from '../../kit/outage.js';
-import { settlesWithin } from '../../kit/waiting.js';
 import { assertSameBytes, bytes, type CaseBody, contents, rejection, whileOpen } from '../fixture.js';
 
 /** A sound store may wait for its lock as long as the other holds it. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import { settlesWithin } from '@raft/base/helpers';
 import type { Storage } from '@raft/core';
 import { checkRule } from '../../kit/rule.js';
-import { settlesWithin } from '../../kit/waiting.js';
 import { bytes, caseTimeoutMs, contents, everything, set, whileOpen } from '../fixture.js';
 import type { TestRunner } from '../runner.js';
 import type { StorageSubject } from '../subject.js';

@@ -40,13 +40,9 @@ export const identityCases: readonly Case[] = [
       const a = await cluster.start('a');
       const b = await cluster.start('b');
       await isRefused(cluster, a, 'c', b);
-      // The node reads these words. The second form is that of the memory transport.
-      const naming = /: b is at this address|listens at that address: b/;
-      assert.match(
-        (await a.losesContact('c')).reason,
-        naming,
-        'the reason must contain ": b is at this address", from which discovery learns ids',
-      );
+      const { reason, cause } = await a.losesContact('c');
+      const isNamed = cause === undefined ? reason.includes(': b is at this address') : cause.otherNodeId === 'b';
+      assert.ok(isNamed, "onUnreachable must get the cause { otherNodeId: 'b' }, from which discovery learns ids");
     },
   },
   {

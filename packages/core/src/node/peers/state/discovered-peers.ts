@@ -87,13 +87,10 @@ export class DiscoveredPeers {
     return failure ?? having(parts.discovery, 'describe')?.describe().failure ?? null;
   }
 
-  /**
-   * Handles a failed connection to `place`. If the registry only guessed the node id at that address, the real id is
-   * taken from the error text in `reason`.
-   */
-  unreachable(place: Place, reason: string): void {
+  /** The node `id` has answered at `place`. That corrects the registry, if it has only guessed the id there. */
+  found(place: Place, id: string): void {
     const isGuess = [...this.listed.values()].some((node) => node.isIdGuessed === true && isSamePlace(node, place));
-    if (isGuess && this.guessedIds.learn(place, reason)) this.update();
+    if (isGuess && this.guessedIds.learn(place, id)) this.update();
   }
 
   start(): void {

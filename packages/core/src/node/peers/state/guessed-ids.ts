@@ -1,5 +1,4 @@
 import type { DiscoveredNode } from '@raft/base';
-import { otherNodeIn } from '../../../util/released-wording.js';
 import type { Place } from '../../loop/peer-payloads.js';
 
 const keyOf = ({ address, port }: Place): string => `${address} ${port}`;
@@ -12,10 +11,9 @@ export class GuessedIds {
   /** For each address, the id that the node there gave in its handshake. The oldest entry comes first. */
   private readonly stated = new Map<string, string>();
 
-  /** Extracts the real node id from the error text of a failed connection to `place`. Returns whether the id is new. */
-  learn(place: Place, reason: string): boolean {
-    const id = otherNodeIn(reason);
-    if (id === undefined || this.stated.get(keyOf(place)) === id) return false;
+  /** Records the real id of the node at `place`. Returns whether it is new. */
+  learn(place: Place, id: string): boolean {
+    if (this.stated.get(keyOf(place)) === id) return false;
     this.stated.delete(keyOf(place));
     this.stated.set(keyOf(place), id);
     return true;

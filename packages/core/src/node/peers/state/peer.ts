@@ -72,7 +72,7 @@ export class Peer {
   /** Its latest response. Null before the first, and after messages to it were lost. */
   report: ProbeReport | null = null;
   /** Why its last report was forgotten. Unlike the outage of a link, this outlasts a new connection. */
-  loss: string | null = null;
+  loss: { readonly reason: string; readonly isOtherCluster: boolean } | null = null;
   /** The address from which its last response came that showed it to belong with this process. */
   answeredAt: Place | null = null;
   /** Its last response came from a release that is too old. That is no answer, so it gets only probes. */
@@ -111,10 +111,10 @@ export class Peer {
   }
 
   /** Its last response no longer shows how it is. */
-  forgetReport(reason: string): void {
+  forgetReport(reason: string, isOtherCluster = false): void {
     if (this.askedAt === never) return;
     this.report = null;
-    this.loss = reason;
+    this.loss = { reason, isOtherCluster };
   }
 
   /** What is known of its processes stays until the next poll, because the peer may be listed again at once. */
