@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
+import { isLoopbackHost } from '@raft/base/helpers';
 import type { OptionRule } from '@raft/core/storage';
 import pg, { type ClientConfig } from 'pg';
+import { parameterProblem } from './parameters.js';
 
 /** Parameters of a DSN that name files, with the option of `tls.connect` that each is read into. */
 const tlsFiles = { sslrootcert: 'ca', sslcert: 'cert', sslkey: 'key' } as const;
@@ -18,6 +20,10 @@ function partsOf(dsn: string): { authority: string; path: string; query: string;
   return { authority, path, query, fragment };
 }
 
+const parametersOf = (dsn: string): URLSearchParams => new URLSearchParams(partsOf(dsn).query);
+
+const variableOf = (parameter: string): string => `PG${parameter.toUpperCase()}`;
+
 /** No message quotes the DSN or the driver: in a malformed DSN, any part may be the password. */
 export const isDsn: OptionRule = (dsn) => {
   if (typeof dsn !== 'string' || !/^postgres(ql)?:\/\//.test(dsn)) return 'must begin with postgres://';
@@ -31,52 +37,85 @@ export const isDsn: OptionRule = (dsn) => {
   if (hosts.some((host) => host?.includes(','))) {
     return 'must name one host, not a list. For failover, use a DNS name or a proxy that leads to the primary';
   }
-  for (const name of Object.keys(tlsFiles)) {
-    const file = parameters.get(name);
-    try {
-      if (file) readFileSync(file);
-    } catch (error) {
-      return `the file that ${name} names cannot be read (${(error as NodeJS.ErrnoException).code})`;
-    }
-  }
-  return driverProblem(dsn);
+  if (fragment !== '') return malformed;
+  return driverProblem(dsn) ?? parameterProblem(parameters);
 };
+
+/** The host and port that the driver takes from the DSN and from its variables. */
+const placeOf = (dsn: string): { readonly host: string; readonly port: number } =>
+  new pg.Client({ connectionString: withoutTlsParameters(dsn), ssl: false, sslnegotiation: 'postgres' });
 
 function driverProblem(dsn: string): string | undefined {
   try {
-    const { port } = new pg.Client(withoutTlsParameters(dsn));
+    const { port } = placeOf(dsn);
     return port >= 1 && port <= 65_535 ? undefined : malformed;
   } catch {
     return malformed;
   }
 }
 
-/** Validates the TLS parameters of a well-formed DSN. They matter only without the option `tls`. */
-export const hasValidTls: OptionRule = (dsn) => {
-  try {
-    const { ssl }: { ssl: unknown } = new pg.Client(String(dsn));
-    return typeof ssl === 'string' && ssl !== '' ? 'ssl must be true, 1 or 0; or use sslmode' : undefined;
-  } catch {
-    return 'sslmode=verify-ca needs sslrootcert, and sslnegotiation must be postgres, or direct together with TLS';
+/** Validates the TLS parameters of a well-formed DSN. With the option `tls`, only its files matter. */
+export function tlsProblem(given: string, hasOption: boolean): string | undefined {
+  const dsn = withTlsDefaults(given, hasOption);
+  for (const name of Object.keys(tlsFiles)) {
+    const file = parametersOf(dsn).get(name);
+    try {
+      if (file) readFileSync(file);
+    } catch (error) {
+      const source = parametersOf(given).has(name) ? name : variableOf(name);
+      return `the file that ${source} names cannot be read (${(error as NodeJS.ErrnoException).code})`;
+    }
   }
-};
+  try {
+    if (!hasOption) new pg.Client(dsn);
+    return undefined;
+  } catch {
+    return 'sslmode=verify-ca needs sslrootcert, and sslnegotiation=direct needs TLS';
+  }
+}
 
 function withoutTlsParameters(dsn: string): string {
   const { query } = partsOf(dsn);
-  const kept = query.split('&').filter((pair) => !tlsParameters.has(pair.split('=')[0] ?? ''));
+  const kept = query
+    .split('&')
+    .filter((pair) => !new URLSearchParams(pair).keys().some((name) => tlsParameters.has(name)));
   return query === '' ? dsn : `${dsn.slice(0, dsn.indexOf('?'))}?${kept.join('&')}`;
 }
 
+/**
+ * Adds `sslmode=verify-full` if the server is on another machine and no mode is given, because the driver would send the
+ * password in plain text. With TLS, also adds the files of libpq's variables, which the driver does not read.
+ */
+function withTlsDefaults(dsn: string, hasOption: boolean): string {
+  const given = parametersOf(dsn);
+  const mode = given.get('sslmode') ?? given.get('ssl') ?? (process.env.PGSSLMODE || undefined);
+  const { host } = placeOf(dsn);
+  const isLocal = host.startsWith('/') || isLoopbackHost(host);
+  const files = Object.keys(tlsFiles);
+  const isPlain =
+    mode === undefined ? isLocal && !files.some((name) => given.get(name)) : ['disable', '0'].includes(mode);
+  if (isPlain && !hasOption) return dsn;
+  const added = mode === undefined ? ['sslmode=verify-full'] : [];
+  for (const name of files) {
+    const file = process.env[variableOf(name)];
+    if (file && !given.has(name)) added.push(`${name}=${encodeURIComponent(file)}`);
+  }
+  return added.length === 0 ? dsn : `${dsn}${dsn.includes('?') ? '&' : '?'}${added.join('&')}`;
+}
+
 /** Where and how the driver connects. The option `tls` overrides `sslmode`; files that the DSN names fill its gaps. */
-export function targetOf(dsn: string, tls: ConnectionOptions | undefined): ClientConfig {
-  if (tls === undefined) return { connectionString: dsn };
-  const parameters = new URLSearchParams(partsOf(dsn).query);
+export function targetOf(given: string, tls: ConnectionOptions | undefined): ClientConfig {
+  const dsn = withTlsDefaults(given, tls !== undefined);
+  const parameters = parametersOf(dsn);
+  const enableChannelBinding = (parameters.get('channel_binding') ?? process.env.PGCHANNELBINDING) === 'prefer';
+  if (tls === undefined) return { connectionString: dsn, enableChannelBinding };
   const files = Object.entries(tlsFiles).flatMap(([name, option]) => {
     const file = parameters.get(name);
     return file ? [[option, readFileSync(file, 'utf8')]] : [];
   });
   return {
     connectionString: withoutTlsParameters(dsn),
+    enableChannelBinding,
     // A copy: the driver makes `key` non-enumerable in the object that it is given.
     ssl: { ...Object.fromEntries(files), ...tls },
     ...(parameters.get('sslnegotiation') === 'direct' && { sslnegotiation: 'direct' }),

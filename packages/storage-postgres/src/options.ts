@@ -1,20 +1,21 @@
 import type { ConnectionOptions } from 'node:tls';
 import { type LoggerLike, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, type OptionRule, withDefaults } from '@raft/core/storage';
-import { hasValidTls, isDsn } from './dsn.js';
+import { isDsn, tlsProblem } from './dsn.js';
 
 /** Options of `postgresStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface PostgresStorageOptions {
   /**
    * Where the database is: `postgres://user:password@host:5432/database`. Required; one host. A pooler that shares
-   * sessions, such as PgBouncer in transaction mode, is rejected by `open`.
+   * sessions, such as PgBouncer in transaction mode, is rejected by `open`. A parameter that the driver would ignore is an error.
    */
   readonly dsn: string;
   /** The schema that holds this node's records, and nothing else. Created when it is missing. Required; 1 to 63 bytes. */
   readonly schema: string;
   /**
    * Encrypts the connection: options of `tls.connect`, such as `{ ca }`, and `{ cert, key }` for a client certificate.
-   * It overrides the DSN's `sslmode`. Default: what the DSN says, or none.
+   * It overrides the DSN's `sslmode`. Default: what `sslmode` or `PGSSLMODE` says; without those, `verify-full`
+   * unless the server is on loopback or a socket.
    */
   readonly tls?: ConnectionOptions;
   /**
@@ -63,7 +64,7 @@ const defaults = { sync: true, timeoutMs: 30_000, lockTimeoutMs: 15_000, logger:
 
 /** Checks everything, reports every problem at once, and fills in the defaults. */
 export function settingsFrom(options: PostgresStorageOptions): PostgresSettings {
-  const dsn: OptionRule = (value) => isDsn(value) ?? (options.tls === undefined ? hasValidTls(value) : undefined);
+  const dsn: OptionRule = (value) => isDsn(value) ?? tlsProblem(String(value), options.tls !== undefined);
   checkOptions('postgresStorage', options, { rules: { dsn, ...rules }, required });
   return withDefaults(options, defaults);
 }
