@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { constants, existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StoreErrors } from '@raft/core/storage';
 import { confirmed, otherStoreType, type SideFiles, storeTypesIn, syncDirectory } from '@raft/core/storage';
@@ -47,6 +47,18 @@ function hasHistory({ directory, sideFiles }: InspectOptions): boolean {
 function checkNew(options: InspectOptions): void {
   const { directory, sideFiles } = options;
   sideFiles.assertNew(join(directory, 'CURRENT'), hasHistory(options) ? [`the directory ${directory}`] : []);
+  requirePrivate(options);
+}
+
+/**
+ * The libraries create their files as the umask says, so only the directory protects them. The claim has closed it to
+ * other users if it could. An existing store opens anyway, because the node needs its data.
+ */
+function requirePrivate({ directory, errors }: InspectOptions): void {
+  if (process.platform === 'win32' || (statSync(directory).mode & constants.S_IXOTH) === 0) return;
+  const problem = 'all users could read the files of a new store, because its directory cannot be closed to them';
+  const next = `Choose a folder inside it, such as ${join(directory, 'raft')}, on a file system that has permissions`;
+  throw errors.make('RAFT_INVALID_CONFIG', `${problem}. ${next}`);
 }
 
 /**
