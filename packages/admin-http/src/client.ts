@@ -31,6 +31,8 @@ export interface NodeStatus {
   readonly release?: number;
   /** The size limit of a command on this node. */
   readonly maxCommandBytes?: number | undefined;
+  /** Whether the node's storage is encrypted. 0.14.0 sends none. */
+  readonly isEncrypted?: boolean | undefined;
 }
 
 export interface LeaderInfo {

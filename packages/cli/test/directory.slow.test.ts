@@ -83,7 +83,7 @@ describe('--dir with a stopped member', () => {
     await snapshot();
     await kv.set('late', 2);
     await stop();
-    await outputIn(dir, `backup ${file}`, env);
+    await outputIn(dir, `backup ${file} --plain`, env);
     await outputIn(restored, `restore ${file}`, env);
     await using app = await joinCluster({ dir: restored, config });
     expect(await app.kv.count()).toBe(2);

@@ -41,7 +41,7 @@ it('the cluster of `raft init` starts without a warning, and is closed to anybod
   const backup = join(dir, 'cluster.backup');
   expect(await raft(['backup', backup], env)).toMatchObject({ code: 0, notes: '' });
   const plain = await raft(['backup', join(folder, 'plain.backup')], { ...env, RAFT_BACKUP_KEY: undefined });
-  expect(plain.notes).toContain('this backup is not');
+  expect(plain).toMatchObject({ code: 1, notes: expect.stringContaining('--backup-key') });
   const several = await raft(['certs', 'renew', 'n1', 'n2', 'n3', '--dir', join(dir, 'certs')]);
   expect(several.notes).toContain('nothing was written: n2 has a certificate of its own');
   expect((await raft(['certs', 'renew', 'n1', '--dir', join(dir, 'certs')])).code).toBe(0);

@@ -112,7 +112,7 @@ it('every command prints JSON with -o json', async () => {
     ...[
       'apply | set {"key":"k","value":1}',
       'read | {"type":"get","key":"k"}',
-      'backup | @/backup',
+      'backup | @/backup --plain',
       'backup verify | @/backup',
     ],
     ...['certs init | --dir @', 'certs issue | n --dir @', 'certs renew | n --dir @', 'certs inspect | @/n.crt'],

@@ -194,6 +194,12 @@ describe('HTTP/2', () => {
 });
 
 describe('maintenance', () => {
+  it('a member with encrypted storage sends no snapshot', async () => {
+    using _encrypted = vi.spyOn(node, 'isEncrypted', 'get').mockReturnValue(true);
+    const [error] = await once(await client.maintenance.snapshot(), 'data').catch((thrown) => [thrown]);
+    expect(error).toMatchObject({ code: 9, message: expect.stringContaining('--backup-key') });
+  });
+
   it('a snapshot has the size and the hash that etcdctl expects, and is restored', async () => {
     await client.put('saved').value('yes');
     const stream = open(url, 'maintenance/snapshot');

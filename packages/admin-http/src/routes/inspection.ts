@@ -39,6 +39,7 @@ export const inspectionRoutes: readonly Route[] = [
         cluster: { ...cluster, ...(warnings && { warnings }) },
         release: release15.number,
         maxCommandBytes: node.maxCommandBytes,
+        isEncrypted: node.isEncrypted,
       };
     },
   }),

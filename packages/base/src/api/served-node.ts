@@ -54,6 +54,7 @@ export interface ServedNode extends MachineCaller<never, unknown, never, unknown
   readonly latestSnapshot: SnapshotInfo | null;
   readonly codec: Codec<unknown>;
   readonly maxCommandBytes: number;
+  readonly isEncrypted?: boolean;
   readonly defaultTimeoutsMs: { readonly write: number; readonly read: number };
   readonly access: StateAccess | undefined;
   readonly machineInsight?: MachineInsight;

@@ -54,6 +54,8 @@ export interface DiskSpace {
 export interface Storage {
   /** Kind and location, such as `SQLite storage /data/node-1.db`. Used as the prefix of errors about its records. */
   readonly name?: string;
+  /** Whether it encrypts its records. Commands then write no plain backup of the node by default. */
+  readonly isEncrypted?: boolean;
   /**
    * Opens or creates the store. Rejects with a `RaftError` that says what to do; nothing stays open then.
    *

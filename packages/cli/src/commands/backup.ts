@@ -7,7 +7,7 @@ import { invalidArgument } from '@raft/base/helpers';
 import { type BackupInfo, RaftError, RaftNode } from '@raft/core';
 import { syncNames } from '@raft/core/storage';
 import { decryptBackup, encryptBackup, encryptionKeyId } from '@raft/security';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
@@ -28,8 +28,9 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
     .argument('<file>', '- is standard output')
     .option('--stale', 'needs no quorum: write the state that the node has applied', false)
     .addOption(backupKeyOption())
+    .addOption(new Option('--plain', 'write the backup unencrypted, even of an encrypted node').conflicts('backupKey'))
     .description('write the replicated state to a file, while the cluster runs; with --dir, also of a stopped member')
-    .action(act((file: string, { stale }: { stale: boolean }, command: Command) => backUp(file, stale, command, io)));
+    .action(act((file: string, flags: Flags, command: Command) => backUp(file, flags, command, io)));
   backups
     .command('verify')
     .argument('<file>', '- is standard input')
@@ -46,9 +47,20 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
     );
 }
 
-async function backUp(file: string, stale: boolean, command: Command, io: Shell['io']): Promise<ExitCode> {
+interface Flags {
+  readonly stale: boolean;
+  readonly plain?: boolean;
+}
+
+async function backUp(
+  file: string,
+  { stale, plain = false }: Flags,
+  command: Command,
+  io: Shell['io'],
+): Promise<ExitCode> {
   const invocation = Invocation.of(command, io);
-  const keys = await backupKeysOf(command, io.env);
+  const keys = plain ? [] : await backupKeysOf(command, io.env);
+  const [key] = keys;
   using source = await sourceOf(invocation, stale);
   const isPiped = await isStream(file);
   const name = isStandardOutput(file) ? 'the backup on standard output' : file;
@@ -56,17 +68,18 @@ async function backUp(file: string, stale: boolean, command: Command, io: Shell[
     throw invalidArgument('a backup is binary: redirect standard output, or name a file');
   }
   if (!isPiped) await checkTarget(file, stale);
+  if (key === undefined && !plain && (await source.isEncrypted())) {
+    const next =
+      'pass --backup-key with the file of a key from `openssl rand -base64 32`, or --plain for an unencrypted backup';
+    throw invalidArgument(`the storage of the node is encrypted, and its backup would not be: ${next}`);
+  }
   if (invocation.options.dryRun) await source.check();
   if (invocation.isDry(`${!isPiped && existsSync(file) ? 'overwrite' : 'write'} ${name}`)) return ExitCode.healthy;
-  const [key] = keys;
-  const plain = withProgress(source.chunks, io);
-  const stream = key === undefined ? plain : encryptBackup(plain, key);
+  const chunks = withProgress(source.chunks, io);
+  const stream = key === undefined ? chunks : encryptBackup(chunks, key);
   const verify: Verify = (written) => RaftNode.verifyBackup(decryptBackup(written, keys));
   const info = await (isPiped ? verify(tee(stream, file, io)) : replaceFile(file, stream, verify));
   if (stale && source.status) io.noteLine(whatIsMissing(info, source.status));
-  if (key === undefined && (await source.isEncrypted())) {
-    io.noteLine('the storage of the node is encrypted, but this backup is not: pass --backup-key to encrypt it');
-  }
   const keyId = key && encryptionKeyId(key);
   const text = `${name} is intact${keyId ? `, and encrypted with key ${keyId}` : ''}`;
   if (isStandardOutput(file)) io.noteLine(text);
@@ -124,7 +137,7 @@ async function sourceOf(invocation: Invocation, stale: boolean): Promise<Source>
     chunks,
     status,
     check: () => checkRole(client, 'admin'),
-    isEncrypted: () => encryptsStorage(client),
+    isEncrypted: async () => status.isEncrypted ?? encryptsStorage(client),
     [Symbol.dispose]() {},
   };
 }
@@ -159,7 +172,10 @@ function whatIsMissing({ index, nodeId }: BackupInfo, { stats: { lastLogIndex } 
   return `${state}. Its log goes on to entry ${lastLogIndex}: to keep that too, ${copyAdvice}`;
 }
 
-/** False if unknown, as for a node without a configuration file. */
+/** For a node whose status does not say. False if it has no configuration file. */
 async function encryptsStorage(client: AdminClient): Promise<boolean> {
-  return Object(await client.config().catch(() => null)).security?.enable_encryption === true;
+  const config = await client.config().catch((error: unknown) => {
+    if (RaftError.from(error).code !== 'RAFT_NODE_NOT_FOUND') throw error;
+  });
+  return Object(config).security?.enable_encryption === true;
 }

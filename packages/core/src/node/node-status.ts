@@ -63,6 +63,11 @@ export abstract class ReportingNode {
     return this.parts.options.clusterId;
   }
 
+  /** Whether this node's storage is encrypted. The stream of `backup()` is not: pass it through `encryptBackup`. */
+  get isEncrypted(): boolean {
+    return this.parts.options.storage.isEncrypted === true;
+  }
+
   /** The size limit of this node's commands. */
   get maxCommandBytes(): number {
     return this.parts.options.maxCommandBytes;

@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { bytesOfText } from '@raft/kv/etcd';
 import { idOf, numberOfId } from '../backend.js';
+import { GrpcError, Status } from '../grpc/status.js';
 import { etcdError, unimplemented } from '../protocol/errors.js';
 import { numberOf } from '../protocol/messages.js';
 import { plainRange } from '../protocol/requests.js';
@@ -18,6 +19,8 @@ const bytesPerTurn = 256 * 1024;
 const sectorBytes = 512;
 /** Well below the 4 MiB that clients accept in one message. */
 const blobBytes = 256 * 1024;
+const plainSnapshot =
+  'the storage of this member is encrypted, and a snapshot would not be: use `raft backup` with --backup-key or --plain';
 
 export function maintenanceMethods(context: Context): Methods {
   const { backend, messages } = context;
@@ -95,6 +98,7 @@ export function maintenanceMethods(context: Context): Methods {
     ),
     'Maintenance/Snapshot': {
       ...streamed(context, ['admin', 'Empty'], async (_, call, caller) => {
+        if (node.isEncrypted) throw new GrpcError(Status.failedPrecondition, plainSnapshot);
         caller.audit();
         const sha256 = createHash('sha256');
         let size = 0;
