@@ -38,7 +38,7 @@ it('the error messages in the reference are exact', async () => {
     file,
     ['consensus:', '  node_id: a', ...Array(6).fill('  #'), ...keys.map((line) => `  ${line}`)].join('\n'),
   );
-  const error = await rejectionOf(file, { env: { RAFT_TRANSPORT__TYPE: 'http' } });
+  const error = await rejectionOf(file, { env: { RAFT_TRANSPORT__TYPE: 'quic' } });
   expect(error.message.replaceAll(file, 'node-1.yaml')).toBe(message);
 });
 

@@ -2,6 +2,7 @@ import { isTree, isWords, keyOf, type Path, pathText, printableKey, valueAt } fr
 import type { ConfigProblem } from '../problems.js';
 import { catalog, catalogKey, isInSecret } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import { forgeAdvice, forgeValueAdvice } from '../schema/forge-keys.js';
 import { nearestKey } from '../schema/nearest.js';
 import type { Finding, Origin } from '../sources/layer.js';
 import { mayHavePassword, withoutCredentials } from '../values/secret.js';
@@ -23,6 +24,8 @@ interface Place extends Origin {
 export function wrongValue(place: Place, given: unknown, must: string): ConfigProblem {
   const value = shown(place.path, given);
   if (given === undefined) return problem(place, value, must, `is missing: it must ${must}`);
+  const advice = forgeValueAdvice(pathText(place.path), given);
+  if (advice !== undefined) return problem(place, value, must, `${butMust(value, must)}; ${advice}`);
   const hint = typeof given === 'string' && /^\$[\w(]/.test(given) ? '; write an environment variable as ${NAME}' : '';
   return problem(place, value, must, `${butMust(value, must)}${hint}`);
 }
@@ -36,6 +39,8 @@ export function describeFinding(finding: Finding): ConfigProblem {
 
 /** `isBesideSecret`: a secret of the same group is on the key's line. */
 export function unknownKey(place: Place, given: unknown, isBesideSecret: boolean): ConfigProblem {
+  const advice = forgeAdvice(pathText(place.path));
+  if (advice !== undefined) return problem(place, null, 'be a known key', advice);
   const parent = place.path.slice(0, -1);
   const name = String(place.path.at(-1));
   const nearest = nearestKey(pathText([...parent, name.replace(/[:=\s].*/s, '')]));
