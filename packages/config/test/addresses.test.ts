@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadConfig } from '../src/index.js';
 import { transportOptions } from '../src/node/transport.js';
+import { problemsOf } from './support/problems.js';
 
 const peers = [
   { id: 'a', address: '10.0.0.1', port: 7101 },
@@ -53,3 +54,12 @@ it("a node with a discovery of one's own stays on IPv4, where a proxy may lead i
   const { config } = await loadConfig({ node_id: 'a', advertise_addr: 'fd00::1' }, { env: {}, hasOwnDiscovery: true });
   expect(config.bind_addr).toBe('0.0.0.0');
 });
+
+it.each(['static', 'kubernetes'])(
+  'endpoints are rejected for the discovery %s, which would ignore them',
+  async (type) => {
+    expect(await problemsOf({ node_id: 'a', discovery: { type, endpoints: ['https://api.test:6443'] } })).toEqual([
+      expect.objectContaining({ path: 'discovery.endpoints', rule: expect.stringContaining('be left out') }),
+    ]);
+  },
+);

@@ -1,7 +1,10 @@
 import type { LoggerLike } from '@raft/core';
 
 export interface ConsulDiscoveryOptions {
-  /** URL of the local agent, or of several agents that are tried in turn. Default `http://127.0.0.1:8500`. */
+  /**
+   * URL of the local agent, or of several agents that are tried in turn: `http` or `https`, a host and a port. Default
+   * `http://127.0.0.1:8500`. Consul's variables are not read, so it is required if they name another address.
+   */
   readonly url?: string | readonly string[];
   /** The service under which the nodes are registered; one for each cluster. Required unless the node has a `clusterId`. Default `raft`. */
   readonly serviceName?: string;

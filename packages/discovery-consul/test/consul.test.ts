@@ -160,3 +160,30 @@ it('a watch sees a restored backup, whose index is lower, without waiting for a 
   expect((await changes.next()).value).toMatchObject({ type: 'added' });
   expect((await changes.next()).value).toMatchObject({ type: 'removed' });
 });
+
+it.each([
+  ['unix:///run/consul.sock', 'must start with http://'],
+  ['consul.test:8500', 'must start with http://'],
+  ['http://me:hunter2@consul.test:8500', 'has a user or a password'],
+  ['http://me:12/hunter2@consul.test:8500', 'has a user or a password'],
+  ['http://consul.test:8500/consul', 'has a path'],
+  ['http://consul.test:8500?token=hunter2', 'has parameters'],
+  ['http://consul.test:8500#dc2', 'has a fragment'],
+  ['http://first.test,second.test', 'must have one host'],
+])('rejects the url %s, of which it would ignore a part', (url, problem) => {
+  const create = () => consulDiscovery({ url: ['http://127.0.0.1:8500/', url] });
+  expect(create).toThrow(problem);
+  expect(create).not.toThrow('hunter2');
+});
+
+it.each([
+  ['CONSUL_HTTP_ADDR', 'https://consul.test:8501', '127.0.0.1:8500'],
+  ['CONSUL_HTTP_SSL', 'true', 'false'],
+])('does not take the default agent while %s names another', (name, other, same) => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv(name, other);
+  expect(() => consulDiscovery()).toThrow(`${name} is not read`);
+  expect(() => consulDiscovery({ url: 'http://127.0.0.1:8500' })).not.toThrow();
+  vi.stubEnv(name, same);
+  expect(() => consulDiscovery()).not.toThrow();
+});

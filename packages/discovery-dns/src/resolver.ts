@@ -1,14 +1,17 @@
 import { isIPv6 } from 'node:net';
+import { RaftError } from '@raft/core';
 import type { Answer, RecordType } from 'dns-packet';
 import { type DnsServer, query, rcodeOf } from './query.js';
 
-/** `1.2.3.4`, `1.2.3.4:5353`, `::1` or `[::1]:5353`. */
+/** `1.2.3.4`, `dns.example:5353`, `::1` or `[::1]:5353`. */
 export function parseServer(text: string): DnsServer {
-  const [, bracketed, port] = /^\[([^\]]+)\](?::(\d+))?$/.exec(text) ?? [];
-  if (bracketed !== undefined) return { address: bracketed, port: Number(port ?? 53) };
   if (isIPv6(text)) return { address: text, port: 53 };
-  const [address = '', given = '53'] = text.split(':');
-  return { address, port: Number(given) };
+  const [, bracketed, host, given = '53'] = /^(?:\[([^\]]+)\]|([\w.-]+))(?::(\d+))?$/.exec(text) ?? [];
+  const address = bracketed !== undefined && isIPv6(bracketed) ? bracketed : host;
+  const port = Number(given);
+  if (address !== undefined && port >= 1 && port <= 65_535) return { address, port };
+  const form = 'host or host:port, with a port from 1 to 65535, and without a scheme, a user or a path';
+  throw new RaftError('RAFT_INVALID_CONFIG', `invalid DNS options: each server must be ${form}`);
 }
 
 export interface Records {

@@ -159,3 +159,24 @@ it.each([
   silent.close();
   server.close();
 });
+
+it.each([
+  'tls://127.0.0.1',
+  '127.0.0.1:53:5353',
+  '127.0.0.1#5353',
+  '127.0.0.1:53/x',
+  '127.0.0.1:',
+  '[::1]:70000',
+  'a,b',
+  '',
+])('rejects the server "%s"', (server) => {
+  expect(() => dnsDiscovery({ name, servers: [server] })).toThrow('each server must be host or host:port');
+});
+
+it.each(['127.0.0.1', 'dns.test:5353', '::1', '[::1]:5353', 'fe80::1%eth0'])('accepts the server %s', (server) => {
+  expect(() => dnsDiscovery({ name, servers: [server] })).not.toThrow();
+});
+
+it.each(['raft.test:7000', 'dns://raft.test', 'a.test,b.test'])('rejects the name %s', (given) => {
+  expect(() => dnsDiscovery({ name: given })).toThrow('must be one DNS name');
+});

@@ -10,16 +10,14 @@ import {
 } from '@raft/core/discovery';
 import { Connection } from './connection.js';
 import { checkCredentials } from './credentials.js';
+import { endpointsOf } from './endpoints.js';
 import { etcdUrl } from './etcd-client.js';
 import type { EtcdDiscoveryOptions } from './options.js';
 import { EtcdRegistrar } from './registrar.js';
 
 /** Discovers nodes through etcd. Each node keeps a key alive under a lease. */
 export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
-  // gRPC would take a user and a password in a URL for a part of the host's name, and quote them in its errors.
-  const endpoints = (options.endpoints ?? ['http://127.0.0.1:2379']).map((url) =>
-    url.replace(/^(https?:\/\/)?.*@/s, '$1'),
-  );
+  const endpoints = endpointsOf(options);
   const name = `etcd at ${endpoints.join(', ')}${viaProxy(...endpoints.map(etcdUrl))}`;
   const where = `the prefix ${options.prefix ?? defaultPrefix} of ${name}`;
   checkCredentials(endpoints, options);

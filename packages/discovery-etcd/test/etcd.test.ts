@@ -1,5 +1,9 @@
-import { expect, it } from 'vitest';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { invalidResponseIsAnError } from '../../../tooling/vitest/invalid-responses.ts';
 import { etcdDiscovery } from '../src/index.js';
 import { type Answer, fakeEtcd, message, sense } from './support/fake-etcd.js';
@@ -42,3 +46,42 @@ it.each([
 ])('refuses credentials that it would not use, or would expose: %j', (options, problem) => {
   expect(() => etcdDiscovery(options)).toThrow(problem);
 });
+
+it.each([
+  [[], 'at least one'],
+  [['http://root:hunter2@etcd:2379'], 'has a user or a password'],
+  [['root:hunter2@etcd:2379'], 'has a user or a password'],
+  [['http://etcd:2379/v3'], 'has a path'],
+  [['etcd:2379?token=hunter2'], 'has parameters'],
+  [['unixs://etcd:2379'], 'must start with http://'],
+  [['http://etcd'], 'has no port'],
+  [['first:2379,second:2379'], 'must have one host'],
+  [['https://first:2379', 'http://second:2379'], 'mix http:// and https://'],
+])('rejects the endpoints %j, which it would misread', (endpoints, problem) => {
+  expect(() => etcdDiscovery({ endpoints })).toThrow(problem);
+  expect(() => etcdDiscovery({ endpoints })).not.toThrow('hunter2');
+});
+
+it.skipIf(process.platform === 'win32')(
+  'reaches an endpoint in capitals, with a final slash, or on a socket',
+  async () => {
+    const fake = await fakeEtcd(sense);
+    onTestFinished(fake.stop);
+    const path = join(newFolder(), 'etcd.sock');
+    const relay = createServer((socket) => {
+      const onward = connect(Number(new URL(fake.url).port), '127.0.0.1').on('error', () => {});
+      socket
+        .on('error', () => {})
+        .pipe(onward)
+        .pipe(socket);
+    });
+    await once(relay.listen(path), 'listening');
+    onTestFinished(() => void relay.close());
+    for (const endpoint of [`${fake.url.toUpperCase()}/`, `unix://${path}`]) {
+      const discovery = etcdDiscovery({ endpoints: [endpoint] });
+      await discovery.start();
+      expect(await discovery.getNodes()).toMatchObject([{ id: 'a' }]);
+      await discovery.stop();
+    }
+  },
+);

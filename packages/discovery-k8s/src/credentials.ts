@@ -20,6 +20,7 @@ export class Credentials {
   constructor(kubeconfig: string | undefined) {
     this.config = load(kubeconfig);
     const { server = '', proxyUrl } = this.config.getCurrentCluster() ?? {};
+    if (server !== '') checkServer(server);
     this.via = proxyUrl ? ` (through the kubeconfig's proxy ${URL.parse(proxyUrl)?.host})` : viaProxy(server);
     this.config.clusters = this.config.clusters.map((cluster) => {
       const proxy = cluster.proxyUrl ? undefined : proxyFor(cluster.server);
@@ -47,6 +48,13 @@ export class Credentials {
     const current = this.config.getCurrentUser();
     this.config.users = this.config.users.map((user) => (user === current ? { ...user, token } : user));
   }
+}
+
+/** A request's path is appended to the URL, so it may have a path of its own, but nothing after that. */
+function checkServer(server: string): void {
+  if (/^https?:\/\/[^?#]+$/.test(server) && URL.canParse(server)) return;
+  const form = 'a URL such as https://host:6443, without parameters or a fragment';
+  throw new RaftError('RAFT_INVALID_CONFIG', `the server of the kubeconfig's cluster must be ${form}`);
 }
 
 function load(file: string | undefined): KubeConfig {

@@ -122,3 +122,14 @@ it('lists pods in any condition, and reports one that has only an address of the
   expect(await discovery.getNodes()).toHaveLength(2);
   expect(discovery.describe?.().incomplete).toBeUndefined();
 });
+
+it.for(['api.test:6443', 'https://api.test:6443?timeout=5s', 'https://api.test:6443#a'])(
+  'rejects the server %s',
+  async (server) => {
+    const unused = createServer();
+    onTestFinished(() => void unused.close());
+    await expect(discoveryAt(unused, {}, () => ({ server }))).rejects.toThrow(
+      'must be a URL such as https://host:6443',
+    );
+  },
+);

@@ -87,6 +87,11 @@ export const clusterRules: readonly Rule[] = [
     holds: ({ discovery }: ResolvedConfig) => discovery[name as OwnKey] === undefined || types.includes(discovery.type),
   })),
   {
+    key: 'discovery.endpoints',
+    must: 'be left out unless `discovery.type` is dns or consul or etcd',
+    holds: ({ discovery: { endpoints, type } }) => endpoints.length === 0 || !['static', 'kubernetes'].includes(type),
+  },
+  {
     key: 'discovery.password',
     must: 'be set together with `discovery.username`',
     holds: ({ discovery: { username, password } }) => (username === undefined) === (password === undefined),

@@ -12,3 +12,4 @@ export {
   type RegistryView,
   registryDiscovery,
 } from './registry-discovery.js';
+export { serverUrlProblem } from './server-url.js';
