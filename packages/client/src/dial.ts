@@ -119,6 +119,10 @@ function failureOf(cause: unknown, url: string, wasOpen: boolean): RaftError {
   if (cause instanceof RaftError) return cause;
   const { code }: NodeJS.ErrnoException = Object(cause);
   const message = RaftError.from(cause).message.trim() || String(code);
+  if (code === 'ERR_ACCESS_DENIED') {
+    const denied = "Node's permission model forbids the connection: start the process with --allow-net";
+    return new RaftError('RAFT_INVALID_CONFIG', denied, { cause, fatal: false });
+  }
   const hint = tlsHints.find(([pattern]) => pattern.test(message))?.[1];
   if (hint !== undefined) return new RaftError('RAFT_INVALID_CONFIG', `${message}; ${hint}`, { cause, fatal: false });
   const mayNeedTls = !wasOpen && code === 'ECONNRESET' && url.startsWith('http:');

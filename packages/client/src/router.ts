@@ -198,6 +198,8 @@ export class Router implements LinkListener {
   /** A rejection that need not come from the cluster is only a failed connection, so the client keeps dialling. */
   #judge(link: Link, error: RaftError): RaftError {
     const { details, cause } = error;
+    // The permission model also fails the look-up, which is then not the cause.
+    if (Object(cause).code === 'ERR_ACCESS_DENIED') return error;
     const isProbe = link !== this.link;
     const message = isProbe ? link.explain(error.message) : error.message;
     // The last known address may have passed to another cluster.

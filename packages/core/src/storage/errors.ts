@@ -20,6 +20,8 @@ const systemTroubles: Readonly<Record<string, string>> = {
   EMFILE: 'this process has too many open files. Raise its limit (ulimit -n)',
   ENOTDIR: 'a component of the path is a file, not a directory. Choose another path',
   EEXIST: 'the path is a file, not a directory. Choose another path',
+  ERR_ACCESS_DENIED:
+    "Node's permission model forbids the fsync that a store needs. Start without --permission, or use the thread of joinCluster, with --allow-worker",
   ENOENT: 'the path does not exist (a broken link?). Choose another path',
 };
 
@@ -99,7 +101,7 @@ export class StoreErrors {
 
   /** Translates an error of `open`. */
   openFailed(error: unknown): RaftError {
-    if (error instanceof RaftError) return error;
+    if (error instanceof RaftError || Object(error).code === 'ERR_ACCESS_DENIED') return this.system(error);
     switch (this.diagnose(error)) {
       case 'in-use':
         return this.inUse(error);

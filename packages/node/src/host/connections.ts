@@ -36,6 +36,7 @@ export function connectLocally(
   logger: Logger | undefined,
 ): Pick<LocalClient, 'client' | 'connected'> {
   let isServing = false;
+  let wasServedElsewhere = false;
   let obstacle: string | null = null;
   const own: OwnMember = {
     connect() {
@@ -45,6 +46,7 @@ export function connectLocally(
       return port2;
     },
     contend: () => thread.send({ type: 'contend' }),
+    wasServedElsewhere: () => wasServedElsewhere,
     waitsFor(why) {
       obstacle = why;
     },
@@ -72,6 +74,9 @@ export function connectLocally(
   thread.on('serving', () => {
     isServing = true;
     redial();
+  });
+  thread.on('servedElsewhere', () => {
+    wasServedElsewhere = true;
   });
   thread.on('yielded', () => {
     isServing = false;

@@ -30,6 +30,7 @@ interface Events {
   online: [];
   prepared: [];
   serving: [];
+  servedElsewhere: [];
   yielded: [];
   needsRoute: [];
   described: [Profile];
@@ -136,7 +137,7 @@ export class Thread extends EventEmitter<Events> {
 
   #start(): Worker | MessagePort {
     const { runs, runsPreloads } = this.#options;
-    const worker = typeof runs === 'string' ? startWorker(runs, this.#data, runsPreloads) : this.#startHere(runs);
+    const worker = typeof runs === 'string' ? this.#startThread(runs) : this.#startHere(runs);
     this.#worker = worker;
     this.#exited = new Promise((resolve) => {
       worker.once(typeof runs === 'string' ? 'exit' : 'close', () => resolve());
@@ -158,6 +159,16 @@ export class Thread extends EventEmitter<Events> {
     });
     worker.unref();
     return worker;
+  }
+
+  #startThread(file: string): Worker {
+    try {
+      return startWorker(file, this.#data, this.#options.runsPreloads);
+    } catch (error) {
+      // As without `--allow-worker`. The caller gets no handle, and the timer would keep the process alive.
+      clearInterval(this.#heartbeat);
+      throw error;
+    }
   }
 
   #startHere(parts: MemberParts): MessagePort {

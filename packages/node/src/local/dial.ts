@@ -12,6 +12,8 @@ export interface OwnMember {
   connect(): MessagePort | undefined;
   /** Tries to start the member in this process. Called when no process serves the directory. */
   contend(): void;
+  /** Whether such an attempt has found the member in another process. */
+  wasServedElsewhere?(): boolean;
   /** Prepares a takeover, and resolves to whether this process is willing to run the member. */
   prepare?(): Promise<boolean>;
   /** Called with the reason why the member's process does not respond yet, or with null if no process listens. */
@@ -33,6 +35,14 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     if (cause?.code === 'EACCES') {
       const advice = otherOwnerOfSocket(dir) ?? 'Run all processes of one dir as the same user';
       return new RaftError('RAFT_FORBIDDEN', `it belongs to another user. ${advice}`, { cause });
+    }
+    // Node's permission model lets a process run the member without any socket, so it needs the flag only to share one.
+    if (cause?.code === 'ERR_ACCESS_DENIED' && own.wasServedElsewhere?.()) {
+      return new RaftError(
+        'RAFT_FORBIDDEN',
+        `another process runs it, and this one may not connect: ${cause.message}`,
+        { cause },
+      );
     }
     if (cause === null) return new RaftError('RAFT_CONNECTION_FAILED', 'the connection was closed');
     // Do not take over a removed directory. That would create an empty cluster where an operator may restore the data.

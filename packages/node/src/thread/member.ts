@@ -181,7 +181,7 @@ export class Member implements OwnMember {
       storage: async () => this.#parts.storage ?? (await storageOf(plan)).storage,
       report: (why) => this.#warn(why),
     });
-    if (started === null) return;
+    if (started === null) return this.#tell({ type: 'servedElsewhere' });
     const { node, profile, sharedCode } = started;
     this.#isSilent = profile.isSilent;
     this.#node = node;

@@ -74,7 +74,7 @@ export type Telemetry =
 
 export type ToHost =
   | { readonly type: 'online'; readonly code: MachineCode | undefined }
-  | { readonly type: 'prepared' | 'serving' | 'yielded' | 'stopped' | 'needsRoute' }
+  | { readonly type: 'prepared' | 'serving' | 'servedElsewhere' | 'yielded' | 'stopped' | 'needsRoute' }
   /** A sign of life during a stop. */
   | { readonly type: 'stopping' }
   /** Everything is closed, and the thread exits now. */
