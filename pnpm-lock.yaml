@@ -1355,6 +1355,9 @@ importers:
 
   packages/storage-postgres:
     dependencies:
+      '@raft/base':
+        specifier: workspace:>=0.1.0
+        version: link:../base
       pg:
         specifier: ^8.23.1
         version: 8.23.1

@@ -12,6 +12,8 @@ FROM node:26-bookworm-slim
 COPY --from=build /app /app
 RUN ln -s /app/node_modules/@raft/cli/dist/cli.js /usr/local/bin/raft && install -d -o 1000 -g 1000 /var/lib/raft
 ENV NODE_ENV=production
+# As under systemd, so that a relative storage.path may be created here.
+ENV STATE_DIRECTORY=/var/lib/raft
 WORKDIR /var/lib/raft
 USER 1000:1000
 EXPOSE 7000 8080

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -13,4 +13,11 @@ export function newFolder(): string {
 /** For after-each-file.ts. A hook in this module would only run for the first file of a worker that imports it. */
 export function removeFolders(): void {
   for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+}
+
+/** A new folder from which a program may create a store under a relative path. */
+export function newProject(): string {
+  const folder = newFolder();
+  writeFileSync(join(folder, 'package.json'), '{}');
+  return folder;
 }

@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { newProject } from './folders.ts';
 import { importQuickStart, optionsTest } from './readme.ts';
 
 /**
@@ -13,15 +11,13 @@ export function readmeTests(packageFolder: URL): void {
     it('has a quick start that works', async () => {
       const log = vi.spyOn(console, 'log').mockReturnValue();
       const before = process.cwd();
-      const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
-      process.chdir(folder);
+      process.chdir(newProject());
       try {
         await importQuickStart(packageFolder);
         vi.resetModules();
         await importQuickStart(packageFolder);
       } finally {
         process.chdir(before);
-        rmSync(folder, { recursive: true });
       }
       expect(log.mock.calls).toEqual([['run 1'], ['run 2']]);
     }, 120_000);

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { RaftError } from '@raft/core';
 import { withDerived, withMetricsPrefix } from './derived.js';
+import { valueAt } from './path.js';
 import { type ConfigProblem, maxProblems } from './problems.js';
 import { describeFinding } from './rules/describe.js';
 import { unreadableFiles } from './rules/files.js';
@@ -26,7 +27,7 @@ export type ConfigSource = string | URL | Partial<Config>;
 export interface LoadOptions extends ValidateOptions {
   /** The variables for `${NAME}` and `RAFT_…`. Default: `process.env`. */
   readonly env?: Environment;
-  /** Reject a missing file, as `advanced.require_config` does. Default false: the environment may be enough. */
+  /** `false`: skip a missing file, unless `advanced.require_config` is set to true. Default: as that key says. */
   readonly requireConfig?: boolean;
   /** The application's own sections beside `consensus:`, to be read and checked with it. Default: none. */
   readonly sections?: SectionTypes;
@@ -80,13 +81,15 @@ export async function readConfig(
   if (options.checkFiles !== undefined) {
     for (const found of await unreadableFiles(config, given)) findings.push({ ...found, severity: options.checkFiles });
   }
-  const isRequired = options.requireConfig || config.advanced.require_config;
-  const absent = read.missing.map((file) => missingFile(file, isRequired ? 'must' : 'should'));
+  const isKeySet = valueAt(given.values, ['advanced', 'require_config']) !== undefined;
+  const isRequired =
+    options.requireConfig || (isKeySet ? config.advanced.require_config : (options.requireConfig ?? true));
+  const absent = isRequired ? read.missing.map(missingFile) : [];
   const problems = [...findings.filter(isError).map(describeFinding), ...checked.problems];
   // A missing file is listed with other problems, because it is their likely cause.
-  if (problems.length > 0 || (isRequired && absent.length > 0)) throw invalidConfig([...absent, ...problems]);
+  if (problems.length > 0 || absent.length > 0) throw invalidConfig([...absent, ...problems]);
   const doubts = findings.filter((finding) => !isError(finding)).slice(0, maxProblems);
-  return { config, warnings: [...absent, ...doubts.map(describeFinding), ...checked.warnings], ...read };
+  return { config, warnings: [...doubts.map(describeFinding), ...checked.warnings], ...read };
 }
 
 async function readSources(
@@ -127,9 +130,9 @@ const isError = ({ severity = 'error' }: Finding): boolean => severity === 'erro
 const isList = (source: ConfigSource | readonly ConfigSource[]): source is readonly ConfigSource[] =>
   Array.isArray(source);
 
-export function missingFile(name: string, verb: 'must' | 'should'): ConfigProblem {
+export function missingFile(name: string): ConfigProblem {
   const file = printableFile(name);
-  const message = `${file}: the file does not exist, but ${verb}; only the environment and the defaults apply`;
+  const message = `${file}: the file does not exist, but must. Correct its name, or restore it`;
   return { path: '', source: file, line: null, value: null, rule: 'exist', nearest: null, message };
 }
 

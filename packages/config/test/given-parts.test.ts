@@ -6,7 +6,7 @@ import { tlsFiles } from '@raft/security';
 import { grpcTransport } from '@raft/transport-grpc';
 import { tcpTransport } from '@raft/transport-tcp';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { newFolder } from '../../../tooling/vitest/folders.ts';
+import { newFolder, newProject } from '../../../tooling/vitest/folders.ts';
 import { collectWarnings } from '../../../tooling/vitest/option-warnings.ts';
 import { recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { Sum } from '../../../tooling/vitest/sum.ts';
@@ -214,7 +214,7 @@ describe.each([
 
   it('does not open one in the default path, and warns of it while it is empty itself', async () => {
     const before = process.cwd();
-    process.chdir(newFolder());
+    process.chdir(newProject());
     onTestFinished(() => process.chdir(before));
     const storage = memoryStorage();
     await logOfStart({ security }, storage);

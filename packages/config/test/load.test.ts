@@ -163,6 +163,8 @@ describe('the environment', () => {
       RAFT_RAFT__HEARTBEAT_INTERVAL: '100ms',
       RAFT_RAFT__MAX_CLOCK_DRIFT: '0.02',
       RAFT_OBSERVABILITY__LOGGING__LEVEL: 'debug',
+      RAFT_CLUSTER_ID: 'orders',
+      RAFT_DISCOVERY__TYPE: 'consul',
       RAFT_DISCOVERY__ENDPOINTS: 'http://a:1, http://b:2',
       RAFT_PEERS: '[{"id": "42", "address": "10.0.0.1", "port": 7001}]',
     });
@@ -200,8 +202,8 @@ describe('the environment', () => {
   });
 
   it('is enough where there is no file', async () => {
-    const { config, warnings } = await loadConfig('/nowhere/node.yaml', { env: { RAFT_NODE_ID: 'a' } });
+    const { config, warnings } = await loadConfig({}, { env: { RAFT_NODE_ID: 'a' } });
     expect(config.node_id).toBe('a');
-    expect(warnings.map(({ message }) => message)).toEqual([expect.stringContaining('/nowhere/node.yaml: the file')]);
+    expect(warnings).toEqual([]);
   });
 });

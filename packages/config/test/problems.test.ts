@@ -41,7 +41,7 @@ describe('a wrong configuration', () => {
     trailing_logs: \${TRAIL}
     log_cache_size: 4m
 `;
-    expect(await messagesOf(text, { RAFT_TRANSPORT__TYPE: 'http' })).toEqual([
+    expect(await messagesOf(text, { RAFT_TRANSPORT__TYPE: 'quic' })).toEqual([
       '1: node_id is missing: it must be 1 to 128 letters, digits, dots, underscores or hyphens',
       '2: bind_port is 70000, but must be a whole number, from 0 to 65535',
       '3: heartbeatInterval is not a known key; did you mean raft.heartbeat_interval?',
@@ -52,7 +52,7 @@ describe('a wrong configuration', () => {
       '14: raft.snapshot_interval is "fast", but must be a duration such as 150ms, 1s or 1h30m',
       '15: raft.trailing_logs must have the environment variable TRAIL, or a default: ${TRAIL:-default}',
       '16: raft.log_cache_size is "4m", but must be a number of bytes or a size such as 4MiB',
-      'RAFT_TRANSPORT__TYPE: transport.type is "http", but must be one of grpc, tcp, memory',
+      'RAFT_TRANSPORT__TYPE: transport.type is "quic", but must be one of grpc, tcp, memory',
     ]);
   });
 
@@ -110,16 +110,19 @@ describe('a wrong configuration', () => {
     ]);
   });
 
-  it('may lack its file only where the rest is enough', async () => {
-    const missing = { source: '/nowhere/node.yaml', rule: 'exist' };
+  it('may lack a named file only if that is optional, and the rest is enough', async () => {
+    const file = '/nowhere/node.yaml';
+    const missing = expect.objectContaining({ source: file, rule: 'exist' });
     const env = { RAFT_NODE_ID: 'a' };
-    expect(await problemsOf('/nowhere/node.yaml', { env, requireConfig: true })).toEqual([
-      expect.objectContaining(missing),
-    ]);
-    const required = { ...env, RAFT_ADVANCED__REQUIRE_CONFIG: 'true' };
-    expect(await problemsOf('/nowhere/node.yaml', { env: required })).toEqual([expect.objectContaining(missing)]);
-    const both = [expect.objectContaining(missing), expect.objectContaining({ path: 'node_id' })];
-    expect(await problemsOf('/nowhere/node.yaml')).toEqual(both);
+    const requiring = (flag: string) => ({ ...env, RAFT_ADVANCED__REQUIRE_CONFIG: flag });
+    expect(await problemsOf(file, { env })).toEqual([missing]);
+    expect(await problemsOf([fileWith('node_id: a'), file])).toEqual([missing]);
+    expect(await problemsOf(file, { env: requiring('false'), requireConfig: true })).toEqual([missing]);
+    expect(await problemsOf(file, { env: requiring('true'), requireConfig: false })).toEqual([missing]);
+    expect(await problemsOf(file)).toEqual([missing, expect.objectContaining({ path: 'node_id' })]);
+    for (const options of [{ env: requiring('false') }, { env, requireConfig: false }]) {
+      expect(await loadConfig(file, options)).toMatchObject({ missing: [file], warnings: [] });
+    }
   });
 });
 

@@ -1,13 +1,13 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { newProject } from '../../../tooling/vitest/folders.ts';
 import { importBlock, importQuickStart, optionsTest } from '../../../tooling/vitest/readme.js';
-import { temporaryDirectory } from './support/directory.js';
 
 // Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000 });
 
 function enterTemporaryDirectory(): void {
   const before = process.cwd();
-  process.chdir(temporaryDirectory());
+  process.chdir(newProject());
   onTestFinished(() => process.chdir(before));
 }
 

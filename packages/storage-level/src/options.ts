@@ -1,6 +1,14 @@
-import { resolve } from 'node:path';
 import { type LoggerLike, RaftError, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
+import {
+  between,
+  checkOptions,
+  isBoolean,
+  isLogger,
+  isPath,
+  type OptionRule,
+  storePath,
+  withDefaults,
+} from '@raft/core/storage';
 import type { LevelDatabase } from './database.js';
 
 /** Options of `levelStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
@@ -75,7 +83,7 @@ const defaults = { sync: true, cacheBytes: 16 * mebibyte, writeBufferBytes: 16 *
 
 function placeFrom({ path, engine = 'leveldb', database }: LevelStorageOptions): LevelPlace {
   if (database !== undefined && path === undefined) return { database };
-  if (path !== undefined && database === undefined) return { path: resolve(path), engine };
+  if (path !== undefined && database === undefined) return { path: storePath(path, 'levelStorage: path'), engine };
   const problem = 'path or database: one of the two is required';
   throw new RaftError('RAFT_INVALID_CONFIG', `levelStorage: ${problem}`, { details: { problems: [problem] } });
 }

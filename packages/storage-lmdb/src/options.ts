@@ -1,6 +1,14 @@
-import { resolve } from 'node:path';
 import { type LoggerLike, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
+import {
+  between,
+  checkOptions,
+  isBoolean,
+  isLogger,
+  isPath,
+  type OptionRule,
+  storePath,
+  withDefaults,
+} from '@raft/core/storage';
 
 /** Options of `lmdbStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface LmdbStorageOptions {
@@ -38,5 +46,5 @@ const defaults = { sync: true, mapSizeBytes: 256 * 1024 * 1024, logger: silentLo
 /** Checks everything, reports every problem at once, and fills in the defaults. */
 export function settingsFrom(options: LmdbStorageOptions): LmdbSettings {
   checkOptions('lmdbStorage', options, { rules, required: { path: 'the name of the database file' } });
-  return { ...withDefaults(options, defaults), path: resolve(options.path) };
+  return { ...withDefaults(options, defaults), path: storePath(options.path, 'lmdbStorage: path') };
 }

@@ -1,6 +1,14 @@
-import { resolve } from 'node:path';
 import { type LoggerLike, silentLogger } from '@raft/core';
-import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
+import {
+  between,
+  checkOptions,
+  isBoolean,
+  isLogger,
+  isPath,
+  type OptionRule,
+  storePath,
+  withDefaults,
+} from '@raft/core/storage';
 import type { SqliteDriver } from './driver.js';
 import { type SqliteDriverName, sqliteDriverNames } from './drivers/pick.js';
 
@@ -84,5 +92,5 @@ const defaults = {
 /** Checks everything, reports every problem at once, and fills in the defaults. */
 export function settingsFrom(options: SqliteStorageOptions): SqliteSettings {
   checkOptions('sqliteStorage', options, { rules, required: { path: 'the name of the database file' } });
-  return { ...withDefaults(options, defaults), path: resolve(options.path) };
+  return { ...withDefaults(options, defaults), path: storePath(options.path, 'sqliteStorage: path') };
 }

@@ -28,7 +28,11 @@ export const advanced = group('Settings that rarely need changing.', {
     enable_leased_reads:
       'Allow `lease` reads, which need no quorum round trip while the leader holds its lease. Lease reads rely on bounded clock drift.',
   }),
-  require_config: key('Refuse to start when the configuration file is missing.', flag(), false),
+  require_config: key(
+    '`false`: skip a configuration file that is named but missing. Set it in another file, or by its variable.',
+    flag(),
+    true,
+  ),
   ...tuningKeys('advanced', {
     disk_stall_timeout: {
       about: 'A leader whose storage does not finish a write for this long steps down.',

@@ -30,9 +30,10 @@ export async function createStorage(
   source: ConfigSource | readonly ConfigSource[],
   { logger = silentLogger, existing = false, ...reading }: CreateStorageOptions = {},
 ): Promise<ConfiguredStorage> {
-  const config = withDerived((await readConfig(source, { ...reading, opensStoreOnly: true })).config);
+  const loaded = await readConfig(source, { ...reading, opensStoreOnly: true });
+  const config = withDerived(loaded.config);
   if (existing) await requireData(config);
-  const storage = await encrypted(await storageOf(config, logger), config, logger);
+  const storage = await encrypted(await storageOf(config, loaded.files, logger), config, logger);
   const kind = storageKind(config.storage);
   const place = kind === 'postgres' || kind === 'memory' ? {} : { path: storageOptions(config)[kind].path };
   return { storage, config, ...place, reachedAt: reachedAt(config) };

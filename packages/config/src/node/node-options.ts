@@ -1,5 +1,5 @@
 import type { Logger, MemoryNetwork, RaftNodeOptions } from '@raft/core';
-import type { ResolvedConfig } from '../schema/config.js';
+import type { LoadedConfig } from '../load.js';
 import { adminOf, adminUrlOf } from './admin.js';
 import type { Companion } from './companion.js';
 import { discoveryOf } from './discovery.js';
@@ -30,7 +30,7 @@ export type FromCode<C, R, Q, A> = Pick<
  * Builds every configured part. Parts that need closing are added to `companions` at once, in case a later one fails.
  */
 export async function nodeOptions<C, R, Q, A>(
-  config: ResolvedConfig,
+  { config, files }: LoadedConfig,
   { network, ...given }: FromCode<C, R, Q, A> & { readonly logger: Logger },
   companions: Companion[],
 ): Promise<RaftNodeOptions<C, R, Q, A> & { readonly logger: Logger }> {
@@ -38,7 +38,7 @@ export async function nodeOptions<C, R, Q, A>(
   companions.push(mapOf(config, given.stateMachine));
   const tls = await tlsOf(config, logger);
   if (tls !== null) companions.push(tls);
-  const store = given.storage ?? (await storageOf(config, logger));
+  const store = given.storage ?? (await storageOf(config, files, logger));
   const transport = given.transport ?? (await transportOf(config, { tls, network }));
   companions.push(...compactionOf(store, config), ...adjusting(transport, config), ...(await adminOf(config, logger)));
   companions.push(...(await etcdApiOf(config, given.stateMachine, logger)));

@@ -161,7 +161,7 @@ export class Reloader {
   async #readChanges(): Promise<Changes> {
     const { config: wanted, missing, warnings } = await this.#node.load();
     const gone = missing.find((file) => !this.#missing.includes(file));
-    if (gone !== undefined) throw invalidConfig([missingFile(gone, 'must')]);
+    if (gone !== undefined) throw invalidConfig([missingFile(gone)]);
     const changed = changedKeys(this.#config, wanted);
     const applied = changed.filter(isLive);
     const restart = changed.filter((key) => !isLive(key));

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type LoggerLike, memoryStorage, RaftError, type Storage } from '@raft/core';
-import { storeTypesIn } from '@raft/core/storage';
+import { storePath, storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
@@ -47,13 +47,19 @@ export function rejectChangedType({ storage }: ResolvedConfig): void {
   );
 }
 
-/** The configured store. */
-export async function storageOf(config: ResolvedConfig, logger: LoggerLike): Promise<Storage> {
-  const options = storageOptions(config);
+/** The configured store. `files` are those that the configuration was read from. */
+export async function storageOf(
+  config: ResolvedConfig,
+  files: readonly string[],
+  logger: LoggerLike,
+): Promise<Storage> {
   // Syncing stays enabled in the store: with `sync_writes: false` the node still syncs its identity and its votes.
   const common = { logger };
   const kind = storageKind(config.storage);
   rejectChangedType(config);
+  const hasPath = kind !== 'postgres' && kind !== 'memory';
+  const path = hasPath ? storePath(config.storage.path, 'storage.path', files) : config.storage.path;
+  const options = storageOptions({ ...config, storage: { ...config.storage, path } });
   switch (kind) {
     case 'sqlite': {
       const { sqliteStorage } = await load('@raft/storage-sqlite');

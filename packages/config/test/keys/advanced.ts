@@ -1,4 +1,5 @@
 import type { AdvancedConfig } from '@raft/config';
+import { loadConfig } from '@raft/config';
 import { expect } from 'vitest';
 import { after, Cluster } from '../support/cluster.js';
 import { fileWith } from '../support/files.js';
@@ -68,11 +69,13 @@ export const advanced: Observations<AdvancedConfig> = {
     },
   ],
   require_config: [
-    'a missing file is an error',
+    'a missing file is an error, unless it is false',
     async () => {
       const missing = `${fileWith('')}.gone`;
-      const env = { RAFT_NODE_ID: 'a', RAFT_ADVANCED__REQUIRE_CONFIG: 'true' };
+      const env = { RAFT_NODE_ID: 'a' };
       expect(await problemsOf(missing, { env })).toEqual([expect.objectContaining({ rule: 'exist' })]);
+      const optional = await loadConfig([{ advanced: { require_config: false } }, missing], { env });
+      expect(optional.missing).toEqual([missing]);
     },
   ],
   disk_stall_timeout: [

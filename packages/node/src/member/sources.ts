@@ -47,7 +47,7 @@ const briefLockWait: Partial<Config> = { storage: { postgres: { lock_timeout: br
 export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
   const { id, peers, address } = settings;
   const sources = givenSources(settings);
-  const { config: read } = await loadConfig(sources, { requireConfig: true, ...loadOptionsOf(settings) });
+  const { config: read } = await loadConfig(sources, loadOptionsOf(settings));
   const { node_id } = read;
   if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait);
   if (

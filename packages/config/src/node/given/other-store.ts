@@ -84,7 +84,7 @@ async function contentIn(config: ResolvedConfig): Promise<Content | undefined> {
   const found: readonly string[] = storeTypesIn(config.storage.path);
   const type = [storageKind(config.storage), 'sqlite'].find((one) => found.includes(one));
   if (type === undefined) return undefined;
-  const storage = await storageOf(withValues(config, new Map([['storage.type', type]])), silentLogger);
+  const storage = await storageOf(withValues(config, new Map([['storage.type', type]])), [], silentLogger);
   await storage.open();
   return contentOf(storage).finally(() => storage.close());
 }
