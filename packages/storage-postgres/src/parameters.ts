@@ -17,8 +17,8 @@ function ignored(next: string, ...harmless: string[]): Rule {
 }
 
 const verifyInstead = 'remove it, and use sslmode=verify-full, which checks the server before the password is sent';
-const inOptionTls = 'remove it, and use the option tls of postgresStorage';
-const timeoutInstead = 'remove it, and set timeoutMs, or storage.postgres.timeout';
+const inOptionTls = 'remove it, and use the option tls, which only code can give';
+const timeoutInstead = 'remove it, and set the timeout of the store, storage.postgres.timeout';
 /** An earlier release may have ignored it, and stored the data where the rest of the DSN leads. */
 const inAddress =
   'remove it, and name the place as in postgres://user@host/database. A store that has run with it is where the DSN leads without it';
@@ -57,7 +57,7 @@ const rules: Readonly<Record<string, Rule>> = {
   ssl_min_protocol_version: ignored(inOptionTls, 'TLSv1.2'),
   ssl_max_protocol_version: ignored(inOptionTls, 'TLSv1.3'),
   connect_timeout: ignored(timeoutInstead),
-  query_timeout: () => `would replace the timeout of the store: ${timeoutInstead}`,
+  query_timeout: () => `is not supported: ${timeoutInstead}`,
   keepalives: ignored('remove it. Keep-alives are always on', '1'),
   passfile: ignored('remove it, and set PGPASSFILE'),
   dbname: ignored(inAddress),

@@ -21,7 +21,7 @@ const systemTroubles: Readonly<Record<string, string>> = {
   ENOTDIR: 'a component of the path is a file, not a directory. Choose another path',
   EEXIST: 'the path is a file, not a directory. Choose another path',
   ERR_ACCESS_DENIED:
-    "Node's permission model forbids the fsync that a store needs. Start without --permission, or use the thread of joinCluster, with --allow-worker",
+    "Node's permission model forbids the fsync that a store needs. Start without --permission, or run the member in its own thread, with --allow-worker",
   ENOENT: 'the path does not exist (a broken link?). Choose another path',
 };
 
