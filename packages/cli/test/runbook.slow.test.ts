@@ -1,7 +1,9 @@
-import { copyFileSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+// `raft start` loads it on demand, and compiling it must not count towards the wait for the first write.
+import '@raft/node/internal';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { freePortFlags, variablesOf } from './support/init.js';
 import { raft } from './support/shell.js';
@@ -79,7 +81,10 @@ function printed(command, id) {
 const anyVerdict = expect.toBeOneOf([0, 2]);
 
 async function run(command, id = 'n1', code = 0) {
-  const result = await raft([...printed(command, id), '--yes'], command.includes(' -c ') ? {} : envOf(id));
+  // As admin.env has it, once `raft init` has made the key.
+  const key = join(folder, 'backup-key');
+  const env = { ...(!command.includes(' -c ') && envOf(id)), ...(existsSync(key) && { RAFT_BACKUP_KEY: key }) };
+  const result = await raft([...printed(command, id), '--yes'], env);
   expect(result, `${command}: ${result.notes}`).toMatchObject({ code });
   return result;
 }
