@@ -22,12 +22,6 @@ function jobsOf(state, name) {
   });
 }
 
-/** Leaves out the dead letters, and the jobs that they hold up. @param {ReturnType<typeof jobsOf>} jobs */
-function runnable(jobs) {
-  const dead = jobs.filter(({ folder }) => folder === 'dead');
-  return jobs.filter((job) => !dead.some((one) => one === job || (one.group !== null && one.group === job.group)));
-}
-
 /**
  * Producers and workers of two queues. A job of `orders` is pushed together with a key under `jobs/open/`, which the steps of its
  * acknowledgement delete. A job of `mails` is acknowledged by the return of its handler.
@@ -98,7 +92,7 @@ export class Jobs {
   /** @param {boolean} isHealthy The cluster has had a leader for longer than any claim, delay and handler. */
   problem(isHealthy) {
     const state = this.oracle.stateAt(Number.POSITIVE_INFINITY);
-    const [left] = ['orders', 'mails'].flatMap((name) => runnable(jobsOf(state, name)));
+    const left = [...jobsOf(state, 'orders'), ...jobsOf(state, 'mails')].find(({ folder }) => folder !== 'dead');
     return isHealthy && left !== undefined ? `the job ${JSON.stringify(left)} was never finished` : null;
   }
 
@@ -156,7 +150,8 @@ export class Jobs {
       delayMs: rng.chance(0.2) ? rng.int(1, 2_000) : 0,
       priority: rng.int(0, 2),
       runTimeoutMs: rng.pick([undefined, 3_000]),
-      attempts: 2,
+      // Under faults the map may stay below version 10, where a group passes its dead letters.
+      attempts: order.group === null ? 2 : 1e6,
     });
     if (!isOrder) return [push];
     return [
