@@ -2,6 +2,7 @@ import { createTestCluster } from '@raft/node/testing';
 import { createCache } from 'cache-manager';
 import Keyv from 'keyv';
 import { Keyv as Keyv5 } from 'keyv-5';
+import { Keyv as Keyv6 } from 'keyv-6';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { KeyvRaft } from '../src/keyv.ts';
 
@@ -10,7 +11,7 @@ afterAll(() => shared.stop());
 
 describe.each([
   ['Keyv 5', Keyv5],
-  ['Keyv 6', Keyv],
+  ['Keyv 6', Keyv6],
 ])('%s', (_, Library) => {
   const open = (kv, namespace, options = {}) => new Library({ store: new KeyvRaft(kv, options), namespace });
 
