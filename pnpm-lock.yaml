@@ -516,7 +516,7 @@ importers:
   packages/admin-http:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
       '@raft/client-server':
         specifier: workspace:>=0.14.0
@@ -580,7 +580,7 @@ importers:
         specifier: workspace:~
         version: link:../admin-http
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
       '@raft/client':
         specifier: workspace:~
@@ -664,7 +664,7 @@ importers:
   packages/client:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
       devalue:
         specifier: ^6.0.4
@@ -692,7 +692,7 @@ importers:
   packages/client-server:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -708,7 +708,7 @@ importers:
         specifier: ^1.16.0
         version: 1.16.0
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:~
         version: link:../base
       '@raft/core':
         specifier: workspace:~
@@ -799,7 +799,7 @@ importers:
         specifier: ~1.9.0
         version: 1.9.1
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
       '@raft/kv':
         specifier: workspace:~
@@ -821,7 +821,7 @@ importers:
   packages/core:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
     devDependencies:
       fast-check:
@@ -919,7 +919,7 @@ importers:
   packages/etcd-api:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:~
         version: link:../base
       '@raft/security':
         specifier: workspace:>=0.7.0
@@ -953,7 +953,7 @@ importers:
   packages/kv:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -1100,7 +1100,7 @@ importers:
         specifier: workspace:~
         version: link:../admin-http
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
       '@raft/client':
         specifier: workspace:~
@@ -1228,7 +1228,7 @@ importers:
   packages/resilience:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:^
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -1278,7 +1278,7 @@ importers:
   packages/state-machine:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../base
       '@standard-schema/spec':
         specifier: ^1.1.0
@@ -1409,7 +1409,7 @@ importers:
   packages/testing:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:~
         version: link:../base
     devDependencies:
       '@raft/core':

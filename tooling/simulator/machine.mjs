@@ -33,7 +33,7 @@ export class Machine {
     this.digest = map.digest.bind(map);
     /** Its entry is reported by `onClock`, which follows. */
     this.onVersionChange = map.onVersionChange.bind(map);
-    /** @type {import('@raft/base/helpers').MachineHooks} */
+    /** @type {import('@raft/base/internal').MachineHooks} */
     this.raftHooks = {
       leastVersion: map.raftHooks.leastVersion ?? 1,
       onClock: (entry) => this.#step(entry, true, () => map.raftHooks.onClock?.(entry)),

@@ -35,7 +35,9 @@ function symbolsAt(node: ts.Node, checker: ts.TypeChecker): (ts.Symbol | undefin
   ];
 }
 
-test("only coordination and the three assemblies use another package's internals", { timeout: 300_000 }, () => {
+test("only coordination and the three assemblies use another package's internals, except base's", {
+  timeout: 300_000,
+}, () => {
   const { fileNames, options } = ts.getParsedCommandLineOfConfigFile(
     join(root, 'tooling/tsconfig/api-docs.json'),
     {},
@@ -50,7 +52,7 @@ test("only coordination and the three assemblies use another package's internals
       for (const declaration of symbolsAt(node, checker).flatMap((symbol) => symbol?.declarations ?? [])) {
         const owner = packageOf(declaration.getSourceFile().fileName);
         if (owner !== undefined && owner !== user && isInternal(declaration)) {
-          uses.set(`${user} uses ${node.text} of ${owner}`, mayUse(user, owner));
+          uses.set(`${user} uses ${node.text} of ${owner}`, node.text === '@raft/base/internal' || mayUse(user, owner));
         }
       }
       ts.forEachChild(node, see);

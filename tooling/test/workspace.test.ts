@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hasOnlyVariants, repeatableFiles, testFiles } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { sourcesIn } from '../vitest/sources.ts';
 
 const packages = membersOf('packages');
 const apps = membersOf('apps');
@@ -15,6 +16,8 @@ function membersOf(folder: string): string[] {
 }
 
 const folderByName = new Map([...packages, ...apps].map((folder) => [manifestOf(folder).name, folder]));
+
+const sources = sourcesIn('src');
 
 describe.each(packages)('%s', (folder) => {
   const manifest = manifestOf(folder);
@@ -60,13 +63,16 @@ describe.each(packages)('%s', (folder) => {
     expect(peers.filter((name) => !(name in dependencies || name in peerDependencies))).toEqual([]);
   });
 
-  test('has open ranges, except that an assembly pins its parts and coordination its map', () => {
+  test('has open ranges, except that an assembly pins its parts, coordination its map, and a user of its internals base', () => {
     const { name, dependencies = {} } = manifest;
     const isAssembly = ['@raft/node', '@raft/config', '@raft/cli'].includes(name);
     const ours = Object.keys(dependencies).filter((one) => one.startsWith('@raft/'));
     const mayPin = isAssembly || name === '@raft/coordination';
+    const pinsBase = sources.some(
+      ({ path, text }) => path.startsWith(`${folder}/`) && text.includes('@raft/base/internal'),
+    );
     expect(ours.filter((one) => dependencies[one] === 'workspace:~')).toEqual(
-      ours.filter((one) => mayPin && one !== '@raft/base'),
+      ours.filter((one) => (one === '@raft/base' ? pinsBase : mayPin)),
     );
     if (!isAssembly) expect(ours, 'the engine must be a peer').not.toContain('@raft/core');
     if (name === '@raft/core') expect(Object.keys(dependencies)).toEqual(['@raft/base']);

@@ -1,6 +1,6 @@
 import type { Logger, RaftNode } from '@raft/core';
 import { type KvAnswer, KvClient, type KvCommand, type KvQuery, type KvResult, KvStateMachine } from '@raft/kv';
-import { createMember, type GuardedMember } from '@raft/node/internal';
+import { createServerNode, type ServerNode } from '@raft/node/server';
 import { sections } from './config.js';
 
 /** One node of the replicated map, put together as its configuration file says. */
@@ -10,13 +10,12 @@ export interface Service {
   readonly kv: KvClient;
 }
 
-type MapMember = GuardedMember<KvCommand, KvResult, KvQuery, KvAnswer>;
+type MapMember = ServerNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
 export async function makeService(configPath: string, logger: Logger): Promise<Service & MapMember> {
   const machine = new KvStateMachine();
   // The file chooses the transport, the store and the discovery. `composed.ts` wires the same parts by hand.
-  // This is `createNode` of `@raft/config`, with the check of `raft start` that the data belong to no other application.
-  const member: MapMember = await createMember(configPath, { stateMachine: machine, logger, sections });
+  const member: MapMember = await createServerNode(configPath, { stateMachine: machine, logger, sections });
   const { node } = member;
   const { enabled, enable_auth } = node.config.admin_api;
   if (enable_auth && !enabled) {

@@ -26,7 +26,7 @@ function internalsOf(...names: string[]): string[] {
   return [...found];
 }
 
-it('the service and the node composed by hand use public API only, except for the guard of the directory', () => {
-  expect(internalsOf('node.ts', 'composed.ts')).toEqual(["'@raft/node/internal'"]);
+it('the service and the node composed by hand use public API only', () => {
+  expect(internalsOf('node.ts', 'composed.ts')).toEqual([]);
   expect(internalsOf('launcher/ports.ts')).toContain("'@raft/cli/launcher'");
 }, 120_000);

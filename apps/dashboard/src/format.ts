@@ -1,4 +1,4 @@
-export { sizeText as bytes } from '@raft/base/helpers';
+export { sizeText as bytes } from '@raft/base/internal';
 
 export const unknown = '–';
 

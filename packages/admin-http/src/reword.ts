@@ -1,4 +1,4 @@
-import { guardCallback, quotesApplication } from '@raft/base/helpers';
+import { guardCallback, quotesApplication } from '@raft/base/internal';
 import { RaftError } from '@raft/core';
 import type { AdminApiOptions } from './options.js';
 

@@ -1,6 +1,6 @@
 import type { ServedNode } from '@raft/base';
 import { type AdminOperation, accessTo, type OperationRoute } from '@raft/base/client-protocol';
-import type { Pacer } from '@raft/base/helpers';
+import type { Pacer } from '@raft/base/internal';
 import type { PlainRequest } from '@raft/middleware';
 import type { z } from 'zod';
 import type { Identities } from './access/identify.js';

@@ -1,7 +1,7 @@
 /** What a request does while the unsent responses of another connection fill the server's budget. */
 import { EventEmitter } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ByteBudget } from '@raft/base/helpers';
+import { ByteBudget } from '@raft/base/internal';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Exchange, exchanges } from '../src/http/exchange.js';

@@ -9,10 +9,11 @@ const importsOf = (text: string) =>
     [...list.matchAll(/(?:type )?(\w+)(?: as \w+)?/g)].map(([, name]) => ({ name, from })),
   );
 
-const helpers = importsOf(readSource('packages/base/src/helpers.ts').text);
+const promised = importsOf(readSource('packages/base/src/helpers.ts').text);
+const helpers = [...promised, ...importsOf(readSource('packages/base/src/internal.ts').text)];
 
-test('the helpers are these', async () => {
-  const lines = helpers.map(({ name, from }) => `${dirname(from).slice(2)}: ${name}\n`);
+test('the helpers for plug-ins are these', async () => {
+  const lines = promised.map(({ name, from }) => `${dirname(from).slice(2)}: ${name}\n`);
   await expect(lines.toSorted().join('')).toMatchFileSnapshot('helpers.txt');
 });
 
@@ -30,4 +31,12 @@ test('each file of helpers serves two packages, of which base may be one', () =>
     return new Set(ofFile.map(({ user }) => user));
   };
   expect(helpers.filter(({ from }) => usersOf(from).size < 2)).toEqual([]);
+});
+
+test('no plug-in uses the internal helpers, so that it works with every later base', () => {
+  const isPlugIn = /^packages\/(storage-|transport-|discovery-|adapters|wire|resilience)/;
+  const users = sourcesIn('src').filter(
+    ({ path, text }) => isPlugIn.test(path) && text.includes('@raft/base/internal'),
+  );
+  expect(users.map(({ path }) => path)).toEqual([]);
 });

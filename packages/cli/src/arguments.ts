@@ -1,4 +1,4 @@
-import { parseDuration } from '@raft/base/helpers';
+import { parseDuration } from '@raft/base/internal';
 import { parseSize } from '@raft/config/words';
 import { InvalidArgumentError } from 'commander';
 

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { invalidArgument, reduceError, viaProxy } from '@raft/base/helpers';
+import { invalidArgument, viaProxy } from '@raft/base/helpers';
+import { reduceError } from '@raft/base/internal';
 import { RaftError } from '@raft/core';
 import { etcdClient } from '@raft/discovery-etcd/internal';
 import type { Etcd3, IKeyValue, IOptions } from 'etcd3';

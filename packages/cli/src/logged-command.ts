@@ -1,7 +1,7 @@
 /** Reads the commands in a stopped member's log without the application's code. */
 import { isUtf8 } from 'node:buffer';
 import { inspect } from 'node:util';
-import { commandTypeOf } from '@raft/base/helpers';
+import { commandTypeOf } from '@raft/base/internal';
 import { definitionCodec, isMachineCall } from '@raft/client/internal';
 import { jsonCodec } from '@raft/core';
 

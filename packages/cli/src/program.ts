@@ -1,4 +1,5 @@
-import { invalidArgument, quotesApplication } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { quotesApplication } from '@raft/base/internal';
 import { forOperators } from '@raft/config/words';
 import { RaftError } from '@raft/core';
 import { Command, CommanderError, Option } from 'commander';

@@ -1,6 +1,6 @@
 import { type ApplyResult, type Codec, RaftError, type ReadOptions, type ReadResult } from '@raft/base';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/base/client-protocol';
-import type { ByteAccount } from '@raft/base/helpers';
+import type { ByteAccount } from '@raft/base/internal';
 import type { StateCalls } from './contracts.js';
 
 /** The heap overhead of a pending call, excluding its message. */

@@ -1,6 +1,6 @@
 import type { Codec, ServedNode } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
-import type { ByteBudget, Pacer } from '@raft/base/helpers';
+import type { ByteBudget, Pacer } from '@raft/base/internal';
 import type { WatchCount } from './watches.js';
 
 /** What the connections of a server share. */

@@ -1,4 +1,4 @@
-import type { ByteAccount } from '@raft/base/helpers';
+import type { ByteAccount } from '@raft/base/internal';
 
 /** Frames up to this size need no reservation in the budget, because the carrier reads that much at once anyway. */
 const freeBytes = 64 * 1024;

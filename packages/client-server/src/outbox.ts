@@ -1,4 +1,4 @@
-import type { ByteAccount } from '@raft/base/helpers';
+import type { ByteAccount } from '@raft/base/internal';
 import type { Carrier } from './contracts.js';
 
 /** A frame ends with the message that makes it longer than this. */

@@ -1,5 +1,5 @@
 import type { Codec } from '@raft/base';
-import type { ByteAccount } from '@raft/base/helpers';
+import type { ByteAccount } from '@raft/base/internal';
 import { type Result, resultDropped, resultText } from './calls.js';
 
 /** A frame or a result up to this length is never deferred or dropped. */

@@ -1,6 +1,6 @@
 import { createHook } from 'node:async_hooks';
 import { encodeBinaryFrame } from '@raft/base/client-protocol';
-import { toLogForm } from '@raft/base/helpers';
+import { toLogForm } from '@raft/base/internal';
 import { jsonCodec, MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { afterAll, expect, it, vi } from 'vitest';

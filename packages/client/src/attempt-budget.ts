@@ -1,4 +1,4 @@
-import { stopwatch } from '@raft/base/helpers';
+import { stopwatch } from '@raft/base/internal';
 
 const burst = 6;
 const spacingMs = 1_250;

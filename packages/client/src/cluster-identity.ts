@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
-import { birthOf } from '@raft/base/helpers';
+import { birthOf } from '@raft/base/internal';
 import type { Settings } from './options.js';
 
 /** The cluster that a client belongs to: the first one that responds. */

@@ -1,5 +1,6 @@
 import type { Timer } from '@raft/base';
-import { checkNodeVersion, clientNames, setTimer } from '@raft/base/helpers';
+import { checkNodeVersion } from '@raft/base/helpers';
+import { clientNames, setTimer } from '@raft/base/internal';
 import { dial } from './dial.js';
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';

@@ -1,5 +1,5 @@
 import { systemClock } from '@raft/base';
-import { realNow } from '@raft/base/helpers';
+import { realNow } from '@raft/base/internal';
 
 /** A test may advance its timers by exactly a timeout, and floating-point sums are not exact. */
 const roundingMs = 0.001;

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { BlockedTime, isTooLate, lateCheckMs, neededMs, QueueGrowth, realNow, setTimer } from '@raft/base/helpers';
+import { BlockedTime, isTooLate, lateCheckMs, neededMs, QueueGrowth, realNow, setTimer } from '@raft/base/internal';
 import type { RequestChannel } from './channel.js';
 import type { Call } from './pending.js';
 import type { CallQueue } from './queue.js';

@@ -1,7 +1,8 @@
 import { isIPv6 } from 'node:net';
 import { isPromise } from 'node:util/types';
 import type { Codec, RaftError } from '@raft/base';
-import { invalidArgument, isOfJsonCodec, isPlainOnNetwork } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { isOfJsonCodec, isPlainOnNetwork } from '@raft/base/internal';
 
 /** PEM text, not paths. */
 export interface ClientTls {

@@ -1,5 +1,6 @@
 import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/base';
-import { type Burst, clientClock, invalidArgument, onAbort, RecentErrors, realNow, setTimer } from '@raft/base/helpers';
+import { invalidArgument, onAbort } from '@raft/base/helpers';
+import { type Burst, clientClock, RecentErrors, realNow, setTimer } from '@raft/base/internal';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';

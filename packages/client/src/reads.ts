@@ -1,6 +1,6 @@
 import type { ReadResult } from '@raft/base';
 import { clientWindows, type NodeStatus } from '@raft/base/client-protocol';
-import { realNow } from '@raft/base/helpers';
+import { realNow } from '@raft/base/internal';
 import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';

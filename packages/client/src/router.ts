@@ -1,6 +1,7 @@
 import { RaftError, type RaftErrorCode, type Timer } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
-import { Backoff, isPlainOnNetwork, setTimer, stopwatch, viaProxy } from '@raft/base/helpers';
+import { Backoff, viaProxy } from '@raft/base/helpers';
+import { isPlainOnNetwork, setTimer, stopwatch } from '@raft/base/internal';
 import { AttemptBudget } from './attempt-budget.js';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';

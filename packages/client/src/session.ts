@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { openingNumbers, SequenceWindow } from '@raft/base/helpers';
+import { openingNumbers, SequenceWindow } from '@raft/base/internal';
 
 /** Numbers the commands of a client. The cluster opens the session with the first of them. */
 export class Session extends SequenceWindow {

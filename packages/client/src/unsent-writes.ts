@@ -1,5 +1,5 @@
 import { RaftError, type Timer } from '@raft/base';
-import { setTimer } from '@raft/base/helpers';
+import { setTimer } from '@raft/base/internal';
 import type { Link } from './link.js';
 
 /** The health check `overload` asks in how many seconds calls were rejected, so each second needs a report. */

@@ -1,6 +1,6 @@
 import type { WatchBatch, WatchOptions } from '@raft/base';
 import { clientWindows } from '@raft/base/client-protocol';
-import { stopwatch } from '@raft/base/helpers';
+import { stopwatch } from '@raft/base/internal';
 import type { KeepAlive } from './keep-alive.js';
 
 type Batch = WatchBatch<unknown>;

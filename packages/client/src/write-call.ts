@@ -1,6 +1,6 @@
 import { type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/base';
 import { encodeBytes } from '@raft/base/client-protocol';
-import { fromLogForm, isGeneratedId, openingNumbers, withoutNothingHappened } from '@raft/base/helpers';
+import { fromLogForm, isGeneratedId, openingNumbers, withoutNothingHappened } from '@raft/base/internal';
 import { Call } from './pending.js';
 import { Session } from './session.js';
 

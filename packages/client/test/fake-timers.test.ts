@@ -1,4 +1,4 @@
-import { clientClock } from '@raft/base/helpers';
+import { clientClock } from '@raft/base/internal';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { localClient } from '../src/carrier.ts';
 

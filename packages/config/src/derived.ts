@@ -1,4 +1,4 @@
-import { defaultSnapshotMinBytes } from '@raft/base/helpers';
+import { defaultSnapshotMinBytes } from '@raft/base/internal';
 import { isTree, valueAt } from './path.js';
 import type { ResolvedConfig } from './schema/config.js';
 import type { Layer } from './sources/layer.js';

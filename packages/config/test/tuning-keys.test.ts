@@ -1,4 +1,4 @@
-import { tuningEntries } from '@raft/base/helpers';
+import { tuningEntries } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 import { configReference } from '../src/reference.js';
 import { tuningKeys } from '../src/schema/tuning-keys.js';

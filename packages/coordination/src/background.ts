@@ -1,5 +1,5 @@
 /** The context in which the handlers of jobs and cron schedules run. */
-import { detached, lateLoad } from '@raft/base/helpers';
+import { detached, lateLoad } from '@raft/base/internal';
 import { isOverload } from '@raft/kv/internal';
 import { errorText } from './error-text.js';
 import { loadOpenTelemetry } from './load-opentelemetry.cjs';

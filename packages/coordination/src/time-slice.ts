@@ -1,5 +1,5 @@
 import { type Clock, systemClock } from '@raft/base';
-import type { Holdings } from '@raft/base/helpers';
+import type { Holdings } from '@raft/base/internal';
 import type { Kv } from './keys.js';
 
 /** For how long a process starts handlers before it yields to the event loop. */

@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { CommandRejected, type EntryContext } from '@raft/base';
-import { type MapWrites, machineRejections, withCurrentPaths } from '@raft/base/helpers';
+import { type MapWrites, machineRejections, withCurrentPaths } from '@raft/base/internal';
 import { type Fields, isObject, maxOperations, type Problem } from './checks/fields.js';
 import { toWire } from './client/bytes.js';
 import { withCompleteGuards } from './client/lock-guard.js';

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
-import { checkNodeVersion, clientClock, detached } from '@raft/base/helpers';
+import { checkNodeVersion } from '@raft/base/helpers';
+import { clientClock, detached } from '@raft/base/internal';
 import type { RemoteNode } from '@raft/client';
 import { clusterAsker, type UntypedMachine } from '@raft/client/internal';
 import type { StopOptions } from '@raft/core';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MessageChannel } from 'node:worker_threads';
 import { adminServer } from '@raft/admin-http';
-import { clientNames } from '@raft/base/helpers';
+import { clientNames } from '@raft/base/internal';
 import type { RaftNode } from '@raft/core';
 import { localClient } from '../../../packages/client/src/carrier.ts';
 import { dial as dialWebSocket } from '../../../packages/client/src/dial.ts';

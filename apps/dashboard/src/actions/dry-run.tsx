@@ -1,4 +1,4 @@
-import { zoneRiskOfChange } from '@raft/base/helpers';
+import { zoneRiskOfChange } from '@raft/base/internal';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useConsole } from '../context.js';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { CallName, CommandBatch } from '@raft/base/helpers';
+import type { CallName, CommandBatch } from '@raft/base/internal';
 import {
   type ApplyOptions,
   type ApplyResult,

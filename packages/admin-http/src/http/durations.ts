@@ -1,4 +1,4 @@
-import { parseDuration } from '@raft/base/helpers';
+import { parseDuration } from '@raft/base/internal';
 import * as z from 'zod';
 
 /** Milliseconds, or a number with a unit: `1500`, `1500ms`, `1.5s`, `2m`. */

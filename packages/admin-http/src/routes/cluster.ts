@@ -1,5 +1,5 @@
 import type { ServedNode } from '@raft/base';
-import { queryFailure } from '@raft/base/helpers';
+import { queryFailure } from '@raft/base/internal';
 import { RaftError } from '@raft/core';
 import * as z from 'zod';
 import { credentialsOf } from '../http/caller.js';

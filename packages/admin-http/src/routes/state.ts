@@ -1,4 +1,4 @@
-import { queryFailure } from '@raft/base/helpers';
+import { queryFailure } from '@raft/base/internal';
 import * as z from 'zod';
 import { byteStream } from '../http/byte-stream.js';
 import { duration } from '../http/durations.js';

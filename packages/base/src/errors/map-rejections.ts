@@ -1,6 +1,5 @@
 /** The errors that callers get for the map's rejections, whether a map's client or a state machine's has sent the command. */
 import { RaftError } from '../contracts/errors.js';
-import { machineRejections } from '../contracts/machine-effects.js';
 import { withCurrentPaths } from './manual-paths.js';
 
 /**
@@ -16,20 +15,6 @@ export function errorOfMap(error: unknown): unknown {
   if (code === 'LIMIT_EXCEEDED') return new RaftError('RAFT_LIMIT_EXCEEDED', message, { cause: error, details });
   if (code === 'QUOTA_EXCEEDED') return new RaftError('RAFT_QUOTA_EXCEEDED', message, { cause: error, details });
   return error;
-}
-
-/**
- * For a state machine's command whose steps or conditions the map has rejected, the error that `transact` would give. Any
- * other error is returned unchanged.
- */
-export function errorOfMachineWrites(error: unknown): unknown {
-  if (!(error instanceof RaftError)) return error;
-  const { code, ofMap: reason } = fieldsOf(error.details.reason);
-  if (code === machineRejections.conditionFailed) {
-    return new RaftError('RAFT_CONDITION_FAILED', error.message, { cause: error });
-  }
-  if (code !== machineRejections.stepRejected) return error;
-  return errorOfMap(new RaftError(error.code, error.message, { cause: error, details: { ...error.details, reason } }));
 }
 
 export function leaseExpired(lease: string, cause?: unknown): RaftError {

@@ -1,4 +1,4 @@
-import { fromLogForm, isLogForm } from '@raft/base/helpers';
+import { fromLogForm, isLogForm } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 import { encodeWithAttachments } from '../../src/commands/attachments.js';
 import type { Attachment } from '../../src/index.js';

@@ -1,4 +1,4 @@
-import { QueueGrowth } from '@raft/base/helpers';
+import { QueueGrowth } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 
 const timeoutMs = 1_000;

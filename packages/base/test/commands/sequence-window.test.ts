@@ -1,4 +1,4 @@
-import { SequenceWindow } from '@raft/base/helpers';
+import { SequenceWindow } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 
 it('a session client acknowledges only the sequence numbers below that of its oldest pending command', () => {

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { EntryBlock, EntryType, isFatal, type Proposal } from '@raft/base';
-import { blockHeaderBytes, entrySize } from '@raft/base/helpers';
+import { blockHeaderBytes, entrySize } from '@raft/base/internal';
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 

@@ -1,4 +1,4 @@
-import { heapBytes, parentMemoryLimitBytes } from '@raft/base/helpers';
+import { heapBytes, parentMemoryLimitBytes } from '@raft/base/internal';
 import { expect, it, vi } from 'vitest';
 import { memoryLimitBytes } from '../../src/memory/memory-limit.js';
 

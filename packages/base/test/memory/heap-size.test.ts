@@ -1,4 +1,4 @@
-import { heapSizeOf } from '@raft/base/helpers';
+import { heapSizeOf } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 
 it('the estimate of parsed JSON counts the gaps below a key that is an integer, up to those of a hash table', () => {

@@ -1,4 +1,4 @@
-import { callRules } from '@raft/base/helpers';
+import { callRules } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 
 const rules = callRules.call.with({ call: 'lock', rejects: { retries: 'give timeoutMs' } });

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Pacer } from '@raft/base/helpers';
+import { Pacer } from '@raft/base/internal';
 import { expect, it, vi } from 'vitest';
 
 it('spreads slow tasks over event-loop iterations, in order, and passes on what they return or throw', async () => {

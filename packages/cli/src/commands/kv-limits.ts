@@ -1,4 +1,4 @@
-import { sizeText } from '@raft/base/helpers';
+import { sizeText } from '@raft/base/internal';
 import { RaftError } from '@raft/core';
 import { KvClient, type KvLimitChanges, type KvLimits, type KvNode, type KvUsage } from '@raft/kv';
 import { type Command, Option } from 'commander';

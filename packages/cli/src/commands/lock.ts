@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { invalidArgument, parseDuration } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { parseDuration } from '@raft/base/internal';
 import type { Held as Lock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import { recipePrefix } from '@raft/kv/internal';

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeStatus } from '@raft/admin-http';
-import { Backoff, invalidArgument, zoneRiskOfChange } from '@raft/base/helpers';
+import { Backoff, invalidArgument } from '@raft/base/helpers';
+import { zoneRiskOfChange } from '@raft/base/internal';
 import { isIndeterminate, RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';

@@ -1,6 +1,6 @@
 import type { ClusterProblem, ClusterView } from '@raft/admin-http';
 import { hasMachinesBesideMap, writeLatencyOf } from '@raft/admin-http/internal';
-import { sizeText } from '@raft/base/helpers';
+import { sizeText } from '@raft/base/internal';
 import { forOperators } from '@raft/config/words';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';

@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { adminClient } from '@raft/admin-http/internal';
-import { invalidArgument, isPlainOnNetwork } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { isPlainOnNetwork } from '@raft/base/internal';
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Terminal } from '../output/terminal.js';

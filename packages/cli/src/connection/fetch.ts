@@ -1,4 +1,4 @@
-import { clientNames } from '@raft/base/helpers';
+import { clientNames } from '@raft/base/internal';
 import { agentPool } from '@raft/middleware/internal';
 import type { Io } from '../io.js';
 import { httpFetch } from './http-fetch.js';

@@ -1,4 +1,5 @@
-import { invalidArgument, isPlainOnNetwork } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { isPlainOnNetwork } from '@raft/base/internal';
 import { endpoints } from '../arguments.js';
 import { type Context, contextNamed, readContexts } from '../contexts.js';
 import type { Io } from '../io.js';

@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { hostAndPort, settlesWithin } from '@raft/base/helpers';
+import { hostAndPort } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 import { exitReasonIn } from './log-tail.js';
 import type { MemberConfig } from './members.js';
 import type { NodeReport } from './report.js';

@@ -1,4 +1,4 @@
-import { sizeText } from '@raft/base/helpers';
+import { sizeText } from '@raft/base/internal';
 import type { Io } from '../io.js';
 
 const everyMs = 100;

@@ -1,4 +1,4 @@
-import { sizeText } from '@raft/base/helpers';
+import { sizeText } from '@raft/base/internal';
 
 /** Such as `1.5 MiB, 2 % of its quota of 64 MiB`. */
 export function quotaText(bytes: number, quotaBytes: number): string {

@@ -8,7 +8,7 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/base';
-import { errorOfMachineWrites, notedLossOf, queryFailure, withJsonReason } from '@raft/base/helpers';
+import { errorOfMap, machineRejections, notedLossOf, queryFailure, withJsonReason } from '@raft/base/internal';
 import { type MachineCall, type MachineResult, type Packed, unpack } from './messages.js';
 import { type AskCluster, explained } from './not-deployed.js';
 import type { MachineNode } from './types.js';
@@ -76,4 +76,18 @@ export class MachineCalls {
     const sent = error instanceof RaftError ? withJsonReason(error) : error;
     throw errorOfMachineWrites(await explained(sent, kind, this.#name, this.#ask));
   }
+}
+
+/**
+ * For a state machine's command whose steps or conditions the map has rejected, the error that `transact` would give. Any
+ * other error is returned unchanged.
+ */
+function errorOfMachineWrites(error: unknown): unknown {
+  if (!(error instanceof RaftError)) return error;
+  const { code, ofMap: reason } = Object(error.details.reason);
+  if (code === machineRejections.conditionFailed) {
+    return new RaftError('RAFT_CONDITION_FAILED', error.message, { cause: error });
+  }
+  if (code !== machineRejections.stepRejected) return error;
+  return errorOfMap(new RaftError(error.code, error.message, { cause: error, details: { ...error.details, reason } }));
 }

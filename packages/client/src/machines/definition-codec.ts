@@ -1,5 +1,5 @@
 import { type Codec, RaftError } from '@raft/base';
-import { byteReducers, byteRevivers } from '@raft/base/helpers';
+import { byteReducers, byteRevivers } from '@raft/base/internal';
 import { DevalueError, parse, stringify } from 'devalue';
 
 /** The codec of every definition, without its checks. The member that receives a call runs those. */

@@ -1,7 +1,7 @@
 /** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
 
 import { type Codec, jsonCodec, RaftError } from '@raft/base';
-import { encodeExactly, machineRejections } from '@raft/base/helpers';
+import { encodeExactly, machineRejections } from '@raft/base/internal';
 
 export interface MachineCall {
   readonly type: 'machine';

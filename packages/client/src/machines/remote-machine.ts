@@ -9,7 +9,7 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/base';
-import { sendHeldWrites } from '@raft/base/helpers';
+import { sendHeldWrites } from '@raft/base/internal';
 import type { WriteOrder } from '../write-order.js';
 import { MachineCalls } from './calls.js';
 import { definitionCodec } from './definition-codec.js';

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { releaseAll } from '@raft/base/helpers';
+import { releaseAll } from '@raft/base/internal';
 import type { RaftNode, TlsSource } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 

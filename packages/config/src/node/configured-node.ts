@@ -1,4 +1,4 @@
-import { plainCopy, releaseAll, stoppedDuringStart } from '@raft/base/helpers';
+import { plainCopy, releaseAll, stoppedDuringStart } from '@raft/base/internal';
 import {
   type ApplyOptions,
   type ApplyResult,

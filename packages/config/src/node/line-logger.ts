@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { guardCallback, lateLoad } from '@raft/base/helpers';
+import { guardCallback, lateLoad } from '@raft/base/internal';
 import type { Logger } from '@raft/core';
 import type { LoggerOptions } from 'pino';
 import { loadPino, loadPinoPretty } from '../on-demand.cjs';

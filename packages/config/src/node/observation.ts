@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { lateLoad } from '@raft/base/helpers';
+import { lateLoad } from '@raft/base/internal';
 import type { ApplyOptions } from '@raft/core';
 import type { Instrumentation } from '@raft/observability';
 import type { CommandTraces } from '@raft/observability/internal';

@@ -1,4 +1,4 @@
-import { messageOverheadBytes } from '@raft/base/helpers';
+import { messageOverheadBytes } from '@raft/base/internal';
 import type { OptionChanges, RaftTuning } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import { valueIn, withValues } from './changes.js';

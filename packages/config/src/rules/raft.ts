@@ -1,4 +1,4 @@
-import { messageOverheadBytes } from '@raft/base/helpers';
+import { messageOverheadBytes } from '@raft/base/internal';
 import { withDerived } from '../derived.js';
 import type { Rule } from './rule.js';
 

@@ -1,4 +1,4 @@
-import { type TuningOption, tuningEntries, type tuningOptions } from '@raft/base/helpers';
+import { type TuningOption, tuningEntries, type tuningOptions } from '@raft/base/internal';
 import type * as z from 'zod';
 import { key, optionalKey } from './key.js';
 import { count, duration, flag, type Range, ratio, size, type ValueType } from './value-type.js';

@@ -1,4 +1,4 @@
-import { lateLoad } from '@raft/base/helpers';
+import { lateLoad } from '@raft/base/internal';
 import type { CST, Document, ErrorCode, LineCounter } from 'yaml';
 import { loadYaml } from '../on-demand.cjs';
 import { withHiddenVariables, withoutJsonComments } from './clean.js';

@@ -1,4 +1,4 @@
-import { anyCase } from '@raft/base/helpers';
+import { anyCase } from '@raft/base/internal';
 
 const units: readonly (readonly [string, number])[] = [
   ['TiB', 2 ** 40],

@@ -1,4 +1,5 @@
-import { type Holdings, invalidArgument } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import type { Holdings } from '@raft/base/internal';
 import type { Setup } from './setup.js';
 
 /** For each node or connection, the complete prefixes of the schedules that it runs. */

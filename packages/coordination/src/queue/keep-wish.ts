@@ -1,4 +1,4 @@
-import { detached, type Holdings } from '@raft/base/helpers';
+import { detached, type Holdings } from '@raft/base/internal';
 import { keepWishKey } from '@raft/kv/internal';
 import type { QueueApi } from './api.js';
 

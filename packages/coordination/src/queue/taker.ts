@@ -1,4 +1,4 @@
-import type { Holding } from '@raft/base/helpers';
+import type { Holding } from '@raft/base/internal';
 import { persist, Scope, unlessStopped, type WaitOptions } from '../waiting.js';
 import type { QueueApi } from './api.js';
 import { type Claim, leastClaimTimeoutMs, leaveWithinMs } from './claim.js';

@@ -1,5 +1,6 @@
 import type { DiscoveredNode, Logger, LoggerLike } from '@raft/base';
-import { Backoff, reduceError, toLogger } from '@raft/base/helpers';
+import { Backoff, toLogger } from '@raft/base/helpers';
+import { reduceError } from '@raft/base/internal';
 
 /**
  * What a renewal found. `restored`: the registration was lost, and has been written again. `replaced`: a newer process

@@ -8,7 +8,8 @@ import type {
   LoggerLike,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { Backoff, cancellable, pause, reduceError, toLogger } from '@raft/base/helpers';
+import { Backoff, cancellable, pause, toLogger } from '@raft/base/helpers';
+import { reduceError } from '@raft/base/internal';
 import { isOwn } from './own-registration.js';
 
 /** The registered nodes at a position in the registry's history. Of several entries with one id, the last counts. */

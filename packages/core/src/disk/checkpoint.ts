@@ -1,5 +1,5 @@
 import { type ExternalState, RaftError, type Storage } from '@raft/base';
-import { newerFormat } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/internal';
 import { snapshotKey } from './keys.js';
 import { readRecord } from './record.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';

@@ -1,5 +1,5 @@
 import type { Storage } from '@raft/base';
-import { isMethod } from '@raft/base/helpers';
+import { isMethod } from '@raft/base/internal';
 import { ignoringFailure } from '../util/release.js';
 import { checkReadable } from './readable.js';
 import { isCorruption } from './record.js';

@@ -1,5 +1,5 @@
 import { RaftError, type Storage } from '@raft/base';
-import { newerFormat } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/internal';
 import {
   capabilitiesKey,
   formationKey,

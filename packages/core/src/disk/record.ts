@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import { type BatchOp, RaftError, type Storage } from '@raft/base';
-import { newerFormat } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/internal';
 import type { LogPosition } from '../log/terms.js';
 
 /** Prefixes the payload with its CRC-32, so that corruption is detected. */

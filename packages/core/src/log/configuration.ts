@@ -1,5 +1,5 @@
 import { type Configuration, type Member, RaftError } from '@raft/base';
-import { newerFormat } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/internal';
 
 /** The configuration of a node that belongs to no cluster. */
 export const emptyConfiguration: Configuration = Object.freeze({

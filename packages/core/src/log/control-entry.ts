@@ -1,4 +1,4 @@
-import { type ClockContext, newerFormat, type PartVersions } from '@raft/base/helpers';
+import { type ClockContext, newerFormat, type PartVersions } from '@raft/base/internal';
 
 /**
  * The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level, or another proof

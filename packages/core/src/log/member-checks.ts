@@ -1,5 +1,5 @@
 import { type Configuration, type Member, RaftError } from '@raft/base';
-import { shown } from '@raft/base/helpers';
+import { shown } from '@raft/base/internal';
 import type { MessageLimit } from './message-limit.js';
 
 /*

@@ -1,5 +1,5 @@
 import { EntryType, type LogEntry } from '@raft/base';
-import { newerFormat } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/internal';
 
 /** The content of a session entry: the only input to deduplication, so every node decides alike. */
 export interface SessionRequest {

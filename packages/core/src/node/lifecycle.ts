@@ -1,5 +1,5 @@
 import { type HealthProbe, type NodeState, RaftError, type StopOptions, silentLogger, TimeoutError } from '@raft/base';
-import { type Emitter, Holdings, releaseAll, stoppedDuringStart } from '@raft/base/helpers';
+import { type Emitter, Holdings, releaseAll, stoppedDuringStart } from '@raft/base/internal';
 import { openStorage } from '../disk/open-storage.js';
 import { ignoringFailure } from '../util/release.js';
 import type { ResolvedOptions } from './config/options.js';

@@ -9,7 +9,8 @@ import type {
   TransferResult,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { checkSignal, invalidArgument, plainCopy, shownNumber } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { checkSignal, plainCopy, shownNumber } from '@raft/base/internal';
 import type { Routing } from './leadership/leader-rpc.js';
 import { deposes } from './leadership/rpc-methods.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult, MembershipMethod } from './loop/peer-methods.js';

@@ -1,4 +1,4 @@
-import { Emitter } from '@raft/base/helpers';
+import { Emitter } from '@raft/base/internal';
 import { LiveOptions } from './config/live-options.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { HealthMonitor } from './health/monitor.js';

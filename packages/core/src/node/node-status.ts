@@ -21,17 +21,17 @@ import type {
   TransportStats,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
+import { invalidArgument } from '@raft/base/helpers';
 import {
   type EventListener,
   having,
-  invalidArgument,
   type MachineInsight,
   plainCopy,
   type RaftEventType,
   type StateAccess,
   shown,
   withCallOptions,
-} from '@raft/base/helpers';
+} from '@raft/base/internal';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { healthStatus } from './health/status.js';
 import { clusterInfo } from './monitoring/cluster-info.js';

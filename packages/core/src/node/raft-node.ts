@@ -13,19 +13,18 @@ import type {
   WatchOptions,
 } from '@raft/base';
 import { RaftError } from '@raft/base';
-import type { Holdings } from '@raft/base/helpers';
+import { checkNodeVersion, invalidArgument } from '@raft/base/helpers';
 import {
   applyOneByOne,
   type CommandBatch,
-  checkNodeVersion,
+  type Holdings,
   having,
-  invalidArgument,
   plainCopy,
   sharesMemory,
   shown,
   shownNumber,
   withCallOptions,
-} from '@raft/base/helpers';
+} from '@raft/base/internal';
 import type { Replica } from '../consensus/replica.js';
 import { encodeBackup } from '../offline/backup-format.js';
 import { type BootstrapOptions, bootstrap } from '../offline/bootstrap.js';

@@ -1,7 +1,7 @@
 import { isUint8Array } from 'node:util/types';
 import { crc32 } from 'node:zlib';
 import { RaftError, type SnapshotMetadata } from '@raft/base';
-import { newerFormat } from '@raft/base/helpers';
+import { newerFormat } from '@raft/base/internal';
 
 /*
  * The bytes of a backup:

@@ -1,6 +1,6 @@
 import type { BatchOp, Clock, PeerAddress, Random, Storage } from '@raft/base';
 import { EntryBlock, EntryType } from '@raft/base';
-import { birthOf } from '@raft/base/helpers';
+import { birthOf } from '@raft/base/internal';
 import { epochIndex, nextEpochTerm, wallTimeAbove } from '../consensus/rules/cluster-epoch.js';
 import { drawName, type Identity, setIdentity } from '../disk/identity.js';
 import {

@@ -1,6 +1,6 @@
 import type { Clock, ExternalState, PeerAddress, Random, Storage } from '@raft/base';
 import { RaftError, systemClock, systemRandom } from '@raft/base';
-import { having } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { checkIdentity } from '../disk/identity.js';
 import type { StoredState } from '../disk/load.js';

@@ -1,5 +1,5 @@
 import { type CommandRejected, RaftError } from '@raft/base';
-import { nameAndCodeOf } from '@raft/base/helpers';
+import { nameAndCodeOf } from '@raft/base/internal';
 
 /** The state machine rejected a command. */
 export class Rejection {

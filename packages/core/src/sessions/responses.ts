@@ -1,5 +1,5 @@
 import { type ApplyResult, type Codec, RaftError, type RaftErrorCode, type RaftErrorJson } from '@raft/base';
-import type { ResultLoss } from '@raft/base/helpers';
+import type { ResultLoss } from '@raft/base/internal';
 import type { SessionRequest } from '../log/session-entry.js';
 import { applyResultOf } from './result-text.js';
 import type { Outcome } from './session.js';

@@ -1,5 +1,5 @@
 import type { ApplyResult } from '@raft/base';
-import { defineJsonText, type ResultCodec, stringify } from '@raft/base/helpers';
+import { defineJsonText, type ResultCodec, stringify } from '@raft/base/internal';
 import type { Outcome } from './session.js';
 
 /** ASCII text equals its Latin-1 form, so it needs no conversion through a buffer. */

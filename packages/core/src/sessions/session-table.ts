@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { openingNumbers } from '@raft/base/helpers';
+import { openingNumbers } from '@raft/base/internal';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
 import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';

@@ -1,4 +1,4 @@
-import type { ResultLoss } from '@raft/base/helpers';
+import type { ResultLoss } from '@raft/base/internal';
 
 /** The cached response to a command, kept until the client acknowledges it. */
 export interface Outcome {

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { CommandRejected, EntryType, type LogEntry, type StateMachine } from '@raft/base';
-import { isPromiseLike, type ResultCodec, withJsonReason } from '@raft/base/helpers';
+import { isPromiseLike, type ResultCodec, withJsonReason } from '@raft/base/internal';
 import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
 import type { OutcomeJournal } from './outcome-journal.js';

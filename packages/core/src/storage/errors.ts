@@ -1,5 +1,6 @@
 import { type LoggerLike, RaftError, type RaftErrorCode, type RaftErrorOptions } from '@raft/base';
-import { reduceError, toLogger } from '@raft/base/helpers';
+import { toLogger } from '@raft/base/helpers';
+import { reduceError } from '@raft/base/internal';
 
 /**
  * The advice in errors about corrupt data. It includes `replaceNode()`, because the cluster rejects a member that

@@ -1,4 +1,5 @@
-import { OptionRules, wantedOf } from '@raft/base/helpers';
+import { OptionRules } from '@raft/base/helpers';
+import { wantedOf } from '@raft/base/internal';
 
 /** Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`. */
 export type OptionRule = (value: unknown) => string | undefined;

@@ -1,5 +1,5 @@
 import type { Clock } from '@raft/base';
-import { settlesWithin } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 
 /**
  * How long a stop waits for a call of the transport before it releases the rest. A few such waits fit

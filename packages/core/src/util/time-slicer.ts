@@ -1,5 +1,5 @@
 import type { Clock } from '@raft/base';
-import { setRealTimer } from '@raft/base/helpers';
+import { setRealTimer } from '@raft/base/internal';
 
 const sliceMs = 2;
 /**

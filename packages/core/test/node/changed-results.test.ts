@@ -1,4 +1,4 @@
-import { plainCopy } from '@raft/base/helpers';
+import { plainCopy } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 import { scribbleOn } from '../../../../tooling/vitest/scribble.ts';
 import type { Logger, Observer } from '../../src/index.js';

@@ -1,4 +1,4 @@
-import { setRealTimer } from '@raft/base/helpers';
+import { setRealTimer } from '@raft/base/internal';
 import { afterEach, expect, it, vi } from 'vitest';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, systemClock } from '../../src/index.js';
 

@@ -1,4 +1,4 @@
-import { tuningEntries } from '@raft/base/helpers';
+import { tuningEntries } from '@raft/base/internal';
 import { describe, expect, it } from 'vitest';
 import { anyValues, spoilEachField, whole } from '../../../../tooling/vitest/spoil.ts';
 import { defaultTuning, jsonCodec, RaftError, RaftNode } from '../../src/index.js';

@@ -1,5 +1,5 @@
 import { jsonCodec } from '@raft/base';
-import { resultCodecOf } from '@raft/base/helpers';
+import { resultCodecOf } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 import { resultFromText, resultToText } from '../../src/sessions/result-text.js';
 

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, systemClock } from '@raft/base';
-import { detached, type Holdings, pause } from '@raft/base/helpers';
+import { pause } from '@raft/base/helpers';
+import { detached, type Holdings } from '@raft/base/internal';
 import type { KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
 import { pagesOf } from './pages.js';

@@ -1,5 +1,5 @@
 import { type CallOptions, RaftError } from '@raft/base';
-import type { Holding, Holdings } from '@raft/base/helpers';
+import type { Holding, Holdings } from '@raft/base/internal';
 import { AbandonedLeases, isUnanswered, type LeaseHost } from './abandoned-leases.js';
 import { rules } from './arguments.js';
 import { notRenewed, type Renewal, type RenewalOrder, renewLease, trustedShare } from './renewal.js';

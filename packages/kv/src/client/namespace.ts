@@ -1,5 +1,5 @@
 import type { ApplyOptions, ApplyResult, ReadOptions, ReadResult, WatchBatch, WatchOptions } from '@raft/base';
-import type { Holdings } from '@raft/base/helpers';
+import type { Holdings } from '@raft/base/internal';
 import type { Fields } from '../checks/fields.js';
 import { isOfQueue, type MapCommand, type MapQuery, type TxnCommand, type TxnOutcome } from '../protocol.js';
 import type { KvCommand, KvEvent, KvPage } from '../types.js';

@@ -2,7 +2,7 @@
 
 import { isUint8Array } from 'node:util/types';
 import { type ApplyOptions, type ApplyResult, RaftError } from '@raft/base';
-import { errorOfMap } from '@raft/base/helpers';
+import { errorOfMap } from '@raft/base/internal';
 import type { JsonValue } from '../json.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvExpectation, KvResult } from '../types.js';

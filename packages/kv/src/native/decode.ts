@@ -1,4 +1,4 @@
-import { AttachedValue, decodeAsAttached } from '@raft/base/helpers';
+import { AttachedValue, decodeAsAttached } from '@raft/base/internal';
 
 /**
  * The bytes before and after the key of an encoded `set` whose value is an attachment. The leading 0x01 marks core's

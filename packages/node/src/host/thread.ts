@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { clearInterval, setInterval, setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
-import type { MachineCode } from '@raft/base/helpers';
+import type { MachineCode } from '@raft/base/internal';
 import { type Logger, RaftError, type StopOptions, TimeoutError } from '@raft/core';
 import type { Profile } from '../directory/profile.js';
 import type { MemberParts } from '../member/start.js';

@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
-import { realNow, release15 } from '@raft/base/helpers';
+import { release15 } from '@raft/base/helpers';
+import { realNow } from '@raft/base/internal';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
 import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';

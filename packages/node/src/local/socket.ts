@@ -6,7 +6,7 @@
 
 import type { Socket } from 'node:net';
 import { isBinaryFrame } from '@raft/base/client-protocol';
-import type { MachineCode } from '@raft/base/helpers';
+import type { MachineCode } from '@raft/base/internal';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientConnection, ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';

@@ -1,4 +1,4 @@
-import { sendHeldWrites } from '@raft/base/helpers';
+import { sendHeldWrites } from '@raft/base/internal';
 import { type AskCluster, type ClientOf, codecsOf, MachineCalls, type MachineNode, pack } from '@raft/client/internal';
 import { codecOf, isDefinition, type LoadedMachine, type MachineSource, type Machines } from './source.js';
 

@@ -1,5 +1,5 @@
 /** Finds out what a process's state machines can apply, before it is known whether that process will run the member. */
-import { type MachineCode, machineCodeOf } from '@raft/base/helpers';
+import { type MachineCode, machineCodeOf } from '@raft/base/internal';
 import { KvStateMachine } from '@raft/kv';
 import { MapWithMachines } from './map-with-machines.js';
 import {

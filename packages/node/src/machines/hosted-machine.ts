@@ -24,7 +24,7 @@ import {
   validateWith,
   wakeTimeOf,
   wholeMachine,
-} from '@raft/base/helpers';
+} from '@raft/base/internal';
 import {
   codecsOf,
   type EncodingAnswer,

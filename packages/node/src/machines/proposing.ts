@@ -1,5 +1,5 @@
 /** How a member turns a call of a state machine beside the map into a log entry. */
-import type { MachineHooks } from '@raft/base/helpers';
+import type { MachineHooks } from '@raft/base/internal';
 import { isMachineCall, type MachineCall } from '@raft/client/internal';
 import { RaftError } from '@raft/core';
 import type { HostedMachine } from './hosted-machine.js';

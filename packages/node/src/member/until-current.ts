@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { stopwatch } from '@raft/base/helpers';
+import { stopwatch } from '@raft/base/internal';
 import type { RaftNode } from '@raft/core';
 
 const attemptMs = 1_000;

@@ -1,5 +1,5 @@
 import type { NodeStatus } from '@raft/base/client-protocol';
-import { Emitter, setTimer } from '@raft/base/helpers';
+import { Emitter, setTimer } from '@raft/base/internal';
 import type { Client } from '@raft/client/carrier';
 import { type Logger, RaftError, type RaftEvent } from '@raft/core';
 import type { ServiceSource } from './api.js';

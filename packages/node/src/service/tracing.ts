@@ -1,7 +1,7 @@
 /** The application's OpenTelemetry SDK exists only in its own thread, so all spans are created there. */
 
 import type { NodeStatus } from '@raft/base/client-protocol';
-import { lateLoad } from '@raft/base/helpers';
+import { lateLoad } from '@raft/base/internal';
 import type { Client } from '@raft/client/carrier';
 import { isRetryable, type Logger, type SpanEnd, type TracedStep } from '@raft/core';
 

@@ -1,4 +1,4 @@
-import { type Holding, Holdings } from '@raft/base/helpers';
+import { type Holding, Holdings } from '@raft/base/internal';
 import { type Clock, RaftError, type Timer } from '@raft/core';
 import type { VirtualTime } from './virtual-time.js';
 

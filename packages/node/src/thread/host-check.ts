@@ -1,4 +1,4 @@
-import { LostTime } from '@raft/base/helpers';
+import { LostTime } from '@raft/base/internal';
 import type { HealthFinding, RaftNode } from '@raft/core';
 import { lateHeartbeatMs, sharedNow, type ThreadData, timeOf } from './protocol.js';
 

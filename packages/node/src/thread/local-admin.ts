@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { AdminServer } from '@raft/admin-http';
-import { lateLoad } from '@raft/base/helpers';
+import { lateLoad } from '@raft/base/internal';
 import type { ConfiguredNode } from '@raft/config';
 import { describeConfig } from '@raft/config/internal';
 import { forOperators } from '@raft/config/words';

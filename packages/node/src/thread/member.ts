@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { MachineCode } from '@raft/base/helpers';
+import type { MachineCode } from '@raft/base/internal';
 import type { ConfiguredNode } from '@raft/config';
 import { type LoggerLike, type StopOptions, TimeoutError } from '@raft/core';
 import { type Profile, profileOf } from '../directory/profile.js';

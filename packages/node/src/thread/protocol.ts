@@ -1,7 +1,7 @@
 /** The messages between the application's thread (the *host*) and the thread that `joinCluster` starts. */
 
 import type { MessagePort } from 'node:worker_threads';
-import { type MachineCode, realNow } from '@raft/base/helpers';
+import { type MachineCode, realNow } from '@raft/base/internal';
 import type { ClientTls } from '@raft/client';
 import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
 import type { Profile } from '../directory/profile.js';

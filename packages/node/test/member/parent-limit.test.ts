@@ -1,12 +1,12 @@
 // @module-tag variant
 
-import { parentMemoryLimitBytes } from '@raft/base/helpers';
+import { parentMemoryLimitBytes } from '@raft/base/internal';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
 import { newFolder, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
 
-vi.mock('@raft/base/helpers', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
+vi.mock('@raft/base/internal', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
 
 it.each([
   [256, undefined, ['8MiB']],

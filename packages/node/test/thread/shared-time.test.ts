@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { catchUpWith, sharedNow } from '../../src/thread/protocol.ts';
 
 const thread = vi.hoisted(() => ({ now: 0 }));
-vi.mock('@raft/base/helpers', async (original) => ({ ...(await original()), realNow: () => thread.now }));
+vi.mock('@raft/base/internal', async (original) => ({ ...(await original()), realNow: () => thread.now }));
 
 it("a thread with a clock of its own lags the host by its quickest message's delay, and is never ahead", () => {
   const hostNow = () => thread.now + 8_000;

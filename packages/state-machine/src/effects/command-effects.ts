@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { BeginMapWrites, MapWrites } from '@raft/base/helpers';
+import type { BeginMapWrites, MapWrites } from '@raft/base/internal';
 import type { EntryContext } from '@raft/core';
 import type { CommandTransaction } from '../types.js';
 import { copy } from '../values/copy.js';

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { type BeginMapWrites, type EffectHooks, machineRejections, type TimerFailure } from '@raft/base/helpers';
+import { type BeginMapWrites, type EffectHooks, machineRejections, type TimerFailure } from '@raft/base/internal';
 import { CommandRejected, type EntryContext, RaftError } from '@raft/core';
 import type { Message } from '../types.js';
 import { copyOf } from '../values/copy.js';

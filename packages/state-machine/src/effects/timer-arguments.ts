@@ -1,5 +1,5 @@
 /** The checks of `tx.after` and `tx.cancel`. They decide the results of logged commands, so what they accept never changes. */
-import { shown, shownNumber } from '@raft/base/helpers';
+import { shown, shownNumber } from '@raft/base/internal';
 import { isObject } from '../values/kinds.js';
 
 /** About 300 years, so that every deadline is exact to the millisecond. */

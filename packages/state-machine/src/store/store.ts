@@ -1,4 +1,4 @@
-import { startStream } from '@raft/base/helpers';
+import { startStream } from '@raft/base/internal';
 import type { Plan } from '../drafts/plan.js';
 import { type Library, type Roots, type Transaction, TreeTransaction } from '../drafts/transaction.js';
 import { mapContainer } from '../values/copy.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { settlesWithin } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 
 /** How long a kit waits for something that must happen. */
 export const defaultPatienceMs = 30_000;

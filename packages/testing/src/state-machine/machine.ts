@@ -1,4 +1,4 @@
-import { hasConcurrentSnapshot, startStream } from '@raft/base/helpers';
+import { hasConcurrentSnapshot, startStream } from '@raft/base/internal';
 import {
   type AppliedEntry,
   CommandRejected,

@@ -5,7 +5,7 @@ import {
   neededVersionOf,
   validateWith,
   wakeTimeOf,
-} from '@raft/base/helpers';
+} from '@raft/base/internal';
 import { type Codec, RaftError, type StateMachine } from '@raft/core';
 import { display } from '../linearizability/canonical.js';
 import type { Cases, Samples } from './samples.js';

@@ -1,4 +1,4 @@
-import type { MapWrites } from '@raft/base/helpers';
+import type { MapWrites } from '@raft/base/internal';
 import type { StateMachine } from '@raft/core';
 import { canonical } from '../linearizability/canonical.js';
 import { hashOf } from './answers.js';

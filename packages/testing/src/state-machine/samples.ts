@@ -1,4 +1,4 @@
-import { encodeExactly } from '@raft/base/helpers';
+import { encodeExactly } from '@raft/base/internal';
 import { type Codec, jsonCodec, type SnapshotContext, type StateMachine } from '@raft/core';
 import { Rng } from '../simulator/engine/random.js';
 import { answersOf } from './answers.js';

@@ -1,4 +1,4 @@
-import { encodeExactly } from '@raft/base/helpers';
+import { encodeExactly } from '@raft/base/internal';
 import * as engine from '@raft/core';
 import { jsonCodec } from '@raft/core';
 import type { Application } from '../simulator/model.js';

@@ -1,6 +1,7 @@
 import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { promiseHooks } from 'node:v8';
-import { cancellable, startStream } from '@raft/base/helpers';
+import { cancellable } from '@raft/base/helpers';
+import { startStream } from '@raft/base/internal';
 
 /** A state machine may make its commands wait for its capture, so the delay must end by itself. */
 export const maxDelayMs = 250;

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hasConcurrentSnapshot, startStream } from '@raft/base/helpers';
+import { hasConcurrentSnapshot, startStream } from '@raft/base/internal';
 import { RaftError, type StateMachine } from '@raft/core';
 import { EarlyRestore, lateWorkMs } from './restore.js';
 import { type Cases, commandsPerCase, type Samples } from './samples.js';

@@ -1,5 +1,5 @@
 import { isUint8Array } from 'node:util/types';
-import { digestOf as checkedDigestOf, startStream } from '@raft/base/helpers';
+import { digestOf as checkedDigestOf, startStream } from '@raft/base/internal';
 import { CommandRejected, RaftError, type StateMachine } from '@raft/core';
 import { canonical, display } from '../linearizability/canonical.js';
 import { difference } from './answers.js';

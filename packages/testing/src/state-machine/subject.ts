@@ -1,4 +1,4 @@
-import { wholeMachine } from '@raft/base/helpers';
+import { wholeMachine } from '@raft/base/internal';
 import type { Codec, SnapshotContext, StateMachine } from '@raft/core';
 
 /** A state machine under test, with sample commands and queries. */

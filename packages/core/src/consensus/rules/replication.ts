@@ -1,5 +1,5 @@
 import { type AppendRequest, EntryBlock, type Proposal } from '@raft/base';
-import { blockHeaderBytes, entrySize } from '@raft/base/helpers';
+import { blockHeaderBytes, entrySize } from '@raft/base/internal';
 import { takeBlocks } from '../../log/block-cache.js';
 import type { Leadership } from '../state/leader-state.js';
 import type { Progress } from '../state/progress.js';

@@ -1,6 +1,6 @@
 import type { Codec, SnapshotMetadata, StateMachine } from '@raft/base';
 import { type EntryBlock, EntryType, type LogEntry, RaftError } from '@raft/base';
-import { isPromiseLike, sharesMemory } from '@raft/base/helpers';
+import { isPromiseLike, sharesMemory } from '@raft/base/internal';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';

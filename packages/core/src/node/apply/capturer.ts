@@ -1,5 +1,5 @@
 import { RaftError, type StateMachine } from '@raft/base';
-import { hasConcurrentSnapshot, type InstanceChecks, isMethod, isPromiseLike, startStream } from '@raft/base/helpers';
+import { hasConcurrentSnapshot, type InstanceChecks, isMethod, isPromiseLike, startStream } from '@raft/base/internal';
 import { markCheckpoint } from '../../disk/checkpoint.js';
 import { joinState } from '../../disk/snapshot-format.js';
 import type { Sessions } from '../../sessions/sessions.js';

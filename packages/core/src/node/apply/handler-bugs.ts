@@ -1,5 +1,5 @@
 import { CommandRejected } from '@raft/base';
-import { machineRejections } from '@raft/base/helpers';
+import { machineRejections } from '@raft/base/internal';
 import type { NodeOptions } from '../context/context.js';
 import { describe, nameOf } from '../telemetry/machine-call.js';
 import { LineLimit } from './line-limit.js';

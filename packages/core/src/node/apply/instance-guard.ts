@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { type InstanceChecks, isMethod } from '@raft/base/helpers';
+import { type InstanceChecks, isMethod } from '@raft/base/internal';
 import { RestoreStream } from '../../util/restore-stream.js';
 import type { NodeOptions } from '../context/context.js';
 

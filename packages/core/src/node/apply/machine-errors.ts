@@ -1,5 +1,5 @@
 import { CommandRejected, RaftError, type StateMachine } from '@raft/base';
-import { isMethod, partThatThrew } from '@raft/base/helpers';
+import { isMethod, partThatThrew } from '@raft/base/internal';
 import { diskAdvice } from './disk-advice.js';
 
 /** A call of one of the state machine's methods, as an error names it. */

@@ -1,4 +1,4 @@
-import { type TimerFailure, wholeMachine } from '@raft/base/helpers';
+import { type TimerFailure, wholeMachine } from '@raft/base/internal';
 import type { NodeOptions } from '../context/context.js';
 import { LineLimit } from './line-limit.js';
 

@@ -1,5 +1,5 @@
 import { type NewMember, RaftError } from '@raft/base';
-import type { EventListener } from '@raft/base/helpers';
+import type { EventListener } from '@raft/base/internal';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { memberOf } from '../../log/configuration.js';

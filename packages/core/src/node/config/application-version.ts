@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import type { PartVersions } from '@raft/base/helpers';
+import type { PartVersions } from '@raft/base/internal';
 
 /** Throws unless code of version `own` can apply entries and snapshots of version `needed`. */
 export function checkApplicationVersion(needed: number, own: number): void {

@@ -1,5 +1,5 @@
 import { defaultTuning, type OptionChange, type OptionChanges, type RaftTuning } from '@raft/base';
-import { tuningEntries } from '@raft/base/helpers';
+import { tuningEntries } from '@raft/base/internal';
 import { type RaftNodeOptions, type ResolvedOptions, resolveOptions } from './options.js';
 import { tuningRules } from './tuning-ranges.js';
 

@@ -1,5 +1,5 @@
 import type { StateMachine } from '@raft/base';
-import { isMethod, isPromiseLike } from '@raft/base/helpers';
+import { isMethod, isPromiseLike } from '@raft/base/internal';
 
 type Machine = Partial<StateMachine<never, unknown, never>>;
 

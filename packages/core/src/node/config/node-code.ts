@@ -1,6 +1,13 @@
 import type { StateMachine } from '@raft/base';
-import type { CommandTypes, MachineCode, MachineHooks, PartVersions } from '@raft/base/helpers';
-import { isMethod, machineCodeOf, wholeMachine } from '@raft/base/helpers';
+import {
+  type CommandTypes,
+  isMethod,
+  type MachineCode,
+  type MachineHooks,
+  machineCodeOf,
+  type PartVersions,
+  wholeMachine,
+} from '@raft/base/internal';
 
 type AnyMachine = StateMachine<never, unknown, never, unknown>;
 

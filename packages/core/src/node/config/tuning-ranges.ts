@@ -1,5 +1,6 @@
 import type { RaftTuning } from '@raft/base';
-import { OptionRules, tuningEntries } from '@raft/base/helpers';
+import { OptionRules } from '@raft/base/helpers';
+import { tuningEntries } from '@raft/base/internal';
 
 /**
  * The sizes and counts that have a fraction, rounded up. Arithmetic makes such values, and a loop over a fraction of a

@@ -1,5 +1,5 @@
 import type { Clock, Logger, Storage, Transport } from '@raft/base';
-import type { Emitter } from '@raft/base/helpers';
+import type { Emitter } from '@raft/base/internal';
 import type { Replica } from '../../consensus/replica.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { Observers } from '../loop/observers.js';

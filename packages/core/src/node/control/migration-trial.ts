@@ -1,5 +1,5 @@
 import { type EntryContext, RaftError } from '@raft/base';
-import { having, type Trials, wholeMachine } from '@raft/base/helpers';
+import { having, type Trials, wholeMachine } from '@raft/base/internal';
 import type { Time } from '../../consensus/state/options.js';
 import type { TrialResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { wholeMachine } from '@raft/base/helpers';
+import { wholeMachine } from '@raft/base/internal';
 import { majority } from '../../consensus/state/quorum.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { Finding, Part, StateHash } from '../loop/peer-payloads.js';

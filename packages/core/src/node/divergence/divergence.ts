@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { wholeMachine } from '@raft/base/helpers';
+import { wholeMachine } from '@raft/base/internal';
 import { replaceAdvice } from '../../util/advice.js';
 import type { NodeContext } from '../context/context.js';
 import type { ReplayGuard } from './replay-guard.js';

@@ -1,5 +1,5 @@
 import { CommandRejected } from '@raft/base';
-import type { OwnCall } from '@raft/base/helpers';
+import type { OwnCall } from '@raft/base/internal';
 import { succeededOutcome } from '../../disk/outcome-list.js';
 import { outcomeOf } from './result-hash.js';
 

@@ -1,5 +1,5 @@
 import { EntryType, type LogEntry, RaftError } from '@raft/base';
-import { isMethod } from '@raft/base/helpers';
+import { isMethod } from '@raft/base/internal';
 import { divergedKey } from '../../disk/keys.js';
 import { setRecord } from '../../disk/record.js';
 import { type ReplayRecord, readReplayRecords, removeReplayRecords } from '../../disk/replay-records.js';

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry, type StateMachine } from '@raft/base';
-import { digestOf, isMethod } from '@raft/base/helpers';
+import { digestOf, isMethod } from '@raft/base/internal';
 import type { StateHash } from '../loop/peer-payloads.js';
 import { DigestSchedule } from './digest-schedule.js';
 

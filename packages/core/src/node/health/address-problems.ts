@@ -1,5 +1,5 @@
 import type { AddressProblem, Transport } from '@raft/base';
-import { having } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 
 export interface AddressProblemParts {
   readonly transport: Transport;

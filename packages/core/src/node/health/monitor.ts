@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { HealthCheck, HealthProbe, HealthStatus, Timer, TlsListener } from '@raft/base';
-import type { Emitter } from '@raft/base/helpers';
+import type { Emitter } from '@raft/base/internal';
 import type { NodeOptions } from '../context/context.js';
 import { type BuiltInProbe, runProbe } from './run-probe.js';
 import { HealthTracker, worstOf } from './tracker.js';

@@ -1,6 +1,6 @@
 import type { Clock, HealthCheck, HealthFinding, HealthLevel, HealthProbe } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { shown } from '@raft/base/helpers';
+import { shown } from '@raft/base/internal';
 
 /** A round leaves out a built-in check whose `applies` is false, so that it costs the nodes without its feature nothing. */
 export type BuiltInProbe = HealthProbe & { readonly applies?: () => boolean };

@@ -1,6 +1,6 @@
 import type { CallOptions, CallRequest, CallResponse, Sender } from '@raft/base';
 import { LeadershipLostError, RaftError, type RaftErrorJson, StaleTermError, TimeoutError } from '@raft/base';
-import { shown } from '@raft/base/helpers';
+import { shown } from '@raft/base/internal';
 import { notLeader } from '../loop/error-factories.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import { requestBody } from '../loop/peer-rpc.js';

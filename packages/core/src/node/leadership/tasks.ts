@@ -1,5 +1,6 @@
 import type { Timer } from '@raft/base';
-import { Backoff, callerNames, marked, newMarker } from '@raft/base/helpers';
+import { Backoff } from '@raft/base/helpers';
+import { callerNames, marked, newMarker } from '@raft/base/internal';
 import { hasQuorum } from '../loop/failure-detector.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 

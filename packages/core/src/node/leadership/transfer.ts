@@ -1,5 +1,5 @@
 import { type CallOptions, RaftError, TimeoutError, type TransferResult } from '@raft/base';
-import { shown } from '@raft/base/helpers';
+import { shown } from '@raft/base/internal';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { notLeader } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,5 +1,5 @@
 import { type DiskSpace, RaftError } from '@raft/base';
-import { having, isMethod, RecentErrors, sizeText } from '@raft/base/helpers';
+import { having, isMethod, RecentErrors, sizeText } from '@raft/base/internal';
 import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';
 

@@ -1,4 +1,4 @@
-import { having } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 import type { NodeContext } from '../context/context.js';
 import type { Calls } from '../loop/pending-calls.js';
 

@@ -1,5 +1,5 @@
 import { type Clock, type ConsensusMessage, RaftError, type Timer, type Transport } from '@raft/base';
-import { isMethod } from '@raft/base/helpers';
+import { isMethod } from '@raft/base/internal';
 import type { Replica } from '../../consensus/replica.js';
 import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';
 import type { Time } from '../../consensus/state/options.js';

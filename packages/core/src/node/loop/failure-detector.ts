@@ -1,5 +1,5 @@
 import type { Configuration } from '@raft/base';
-import type { NodeStatus } from '@raft/base/helpers';
+import type { NodeStatus } from '@raft/base/internal';
 import type { Replica } from '../../consensus/replica.js';
 import { stalledForMs } from '../../consensus/rules/check-commit-stall.js';
 import { majority } from '../../consensus/state/quorum.js';

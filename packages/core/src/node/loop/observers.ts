@@ -1,5 +1,6 @@
 import type { Logger, ObservedSpan, Observer, SpanEnd } from '@raft/base';
-import { guardCallback, having, invalidArgument, isMethod, isPromiseLike } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { guardCallback, having, isMethod, isPromiseLike } from '@raft/base/internal';
 
 /** The observer methods that return nothing: all except `spanBegan`. */
 type Notification = Exclude<keyof Observer, 'spanBegan'>;

@@ -1,5 +1,6 @@
 import { type CallOptions, type Clock, type RaftError, TimeoutError, type Timer } from '@raft/base';
-import { checkSignal, invalidArgument, RecentErrors, shownNumber } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { checkSignal, RecentErrors, shownNumber } from '@raft/base/internal';
 
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {

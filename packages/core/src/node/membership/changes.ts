@@ -1,5 +1,5 @@
 import { type Configuration, type Member, type NewMember, RaftError } from '@raft/base';
-import { shown } from '@raft/base/helpers';
+import { shown } from '@raft/base/internal';
 import type { MembershipTarget } from '../../consensus/rules/membership.js';
 import type { Leadership } from '../../consensus/state/leader-state.js';
 import { memberOf } from '../../log/configuration.js';

@@ -1,5 +1,5 @@
 import type { MemberReport } from '@raft/base';
-import { crowdedVoters, votesInZoneOf } from '@raft/base/helpers';
+import { crowdedVoters, votesInZoneOf } from '@raft/base/internal';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { AutomaticChanges } from './automatic-changes.js';
 import type { Autopilot } from './autopilot.js';

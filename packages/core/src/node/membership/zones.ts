@@ -1,4 +1,4 @@
-import { votesInZoneOf, type Zones } from '@raft/base/helpers';
+import { votesInZoneOf, type Zones } from '@raft/base/internal';
 import { majority } from '../../consensus/state/quorum.js';
 
 /** What the members, this node included, have said about themselves. */

@@ -1,5 +1,5 @@
 import type { ClusterInfo, ClusterWarning, Member, NodeInfo, QuorumStatus, Role } from '@raft/base';
-import { plainCopy } from '@raft/base/helpers';
+import { plainCopy } from '@raft/base/internal';
 import type { Replica } from '../../consensus/replica.js';
 import type { Progress } from '../../consensus/state/progress.js';
 import { majority } from '../../consensus/state/quorum.js';

@@ -1,4 +1,4 @@
-import { crowdedVoters } from '@raft/base/helpers';
+import { crowdedVoters } from '@raft/base/internal';
 import type { Replica } from '../../consensus/replica.js';
 import type { MemberFacts } from '../membership/zones.js';
 

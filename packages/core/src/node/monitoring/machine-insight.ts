@@ -1,5 +1,5 @@
 import type { SnapshotInfo } from '@raft/base';
-import { type CallName, type MachineInsight, wholeMachine } from '@raft/base/helpers';
+import { type CallName, type MachineInsight, wholeMachine } from '@raft/base/internal';
 import { commandOf } from '../../log/session-entry.js';
 import type { NodeOptions } from '../context/context.js';
 import { nameOf } from '../telemetry/machine-call.js';

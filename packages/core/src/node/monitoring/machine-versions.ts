@@ -1,5 +1,5 @@
 import type { MachineInfo, NodeInfo } from '@raft/base';
-import type { MachineHooks, PartVersions } from '@raft/base/helpers';
+import type { MachineHooks, PartVersions } from '@raft/base/internal';
 import type { MemberCodes } from '../limits/member-codes.js';
 
 /** The name under which a state machine is shown if it runs in place of the key-value map. */

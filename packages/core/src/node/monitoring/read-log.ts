@@ -1,5 +1,6 @@
 import { type LogEntry, RaftError, type ReadLogOptions } from '@raft/base';
-import { invalidArgument, shownNumber } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { shownNumber } from '@raft/base/internal';
 import { corruptRecord } from '../../disk/record.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 

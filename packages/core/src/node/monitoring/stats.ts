@@ -1,5 +1,5 @@
 import type { DiskSpace, Stats } from '@raft/base';
-import type { NodeStatus } from '@raft/base/helpers';
+import type { NodeStatus } from '@raft/base/internal';
 import type { Described } from './cluster-info.js';
 import { clusterInfo } from './cluster-info.js';
 

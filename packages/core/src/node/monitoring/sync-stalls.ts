@@ -1,5 +1,5 @@
 import type { Timer } from '@raft/base';
-import { LostTime } from '@raft/base/helpers';
+import { LostTime } from '@raft/base/internal';
 import type { NodeContext } from '../context/context.js';
 
 /** A log write of this duration is a stall. A large write to a sound disk takes less. */

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { isTooLate, lateCheckMs } from '@raft/base/helpers';
+import { isTooLate, lateCheckMs } from '@raft/base/internal';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import type { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';

@@ -1,5 +1,6 @@
 import type { ReadOptions } from '@raft/base';
-import { consistencyAdvice, type Gate, invalidArgument, shown, shownNumber, toNumber } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { consistencyAdvice, type Gate, shown, shownNumber, toNumber } from '@raft/base/internal';
 
 type Consistency = NonNullable<ReadOptions['consistency']>;
 

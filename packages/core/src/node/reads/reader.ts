@@ -1,5 +1,6 @@
 import { type CallOptions, RaftError, type ReadResult, TimeoutError, type Timer } from '@raft/base';
-import { type InstanceChecks, invalidArgument, isMethod, isPromiseLike } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { type InstanceChecks, isMethod, isPromiseLike } from '@raft/base/internal';
 import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { leaderElsewhere } from '../loop/error-factories.js';

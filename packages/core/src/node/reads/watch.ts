@@ -1,5 +1,6 @@
 import { RaftError, type StateMachine, type WatchBatch, type Watcher, type WatchOptions } from '@raft/base';
-import { type Gate, type InstanceChecks, invalidArgument, isMethod, shown, shownNumber } from '@raft/base/helpers';
+import { invalidArgument } from '@raft/base/helpers';
+import { type Gate, type InstanceChecks, isMethod, shown, shownNumber } from '@raft/base/internal';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';

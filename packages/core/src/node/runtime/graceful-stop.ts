@@ -1,5 +1,5 @@
 import { RaftError, type StopOptions } from '@raft/base';
-import { type Holdings, toNumber } from '@raft/base/helpers';
+import { type Holdings, toNumber } from '@raft/base/internal';
 import { announceStop, concernsLeader, departureMsOf } from './announce-stop.js';
 import { drain } from './drain.js';
 import type { Parts } from './parts.js';

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { having } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 import { requireCheckpointedState } from '../../disk/checkpoint.js';
 import { DurableLog } from '../../disk/durable-log.js';
 import { divergedKey, inheritedEndKey } from '../../disk/keys.js';

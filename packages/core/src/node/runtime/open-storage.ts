@@ -1,5 +1,5 @@
 import type { BatchOp, PeerAddress } from '@raft/base';
-import { having } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 import { type Boot, checkIdentity, drawName, type Identity, nextBoot, writeIdentity } from '../../disk/identity.js';
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';

@@ -1,5 +1,5 @@
 import type { RaftError } from '@raft/base';
-import type { Emitter } from '@raft/base/helpers';
+import type { Emitter } from '@raft/base/internal';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';

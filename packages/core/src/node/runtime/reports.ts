@@ -1,6 +1,6 @@
 import type { HealthCheck, HealthStatus, MemberReport, MemberReportOptions } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { having, plainCopy, shown } from '@raft/base/helpers';
+import { having, plainCopy, shown } from '@raft/base/internal';
 import type { Replica } from '../../consensus/replica.js';
 import { builtInChecks } from '../health/built-in.js';
 import { Call, timeoutOf } from '../loop/pending-calls.js';

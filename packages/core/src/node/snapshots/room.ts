@@ -1,5 +1,5 @@
 import type { DiskSpace } from '@raft/base';
-import { having, sizeText } from '@raft/base/helpers';
+import { having, sizeText } from '@raft/base/internal';
 import { reserveOf } from '../limits/disk-reserve.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 

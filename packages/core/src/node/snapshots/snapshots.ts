@@ -1,5 +1,5 @@
 import type { SnapshotMetadata, SnapshotResult } from '@raft/base';
-import { isMethod } from '@raft/base/helpers';
+import { isMethod } from '@raft/base/internal';
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
 import { isCheckpoint } from '../../disk/checkpoint.js';
 import { isCorruption } from '../../disk/record.js';

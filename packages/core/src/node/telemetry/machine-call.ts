@@ -1,4 +1,4 @@
-import { type CallName, commandTypeOf, type MachineHooks } from '@raft/base/helpers';
+import { type CallName, commandTypeOf, type MachineHooks } from '@raft/base/internal';
 
 /**
  * `entry` is a wake-up or a migration, and `stream` is the wait for the next chunk of a snapshot. The last five are the

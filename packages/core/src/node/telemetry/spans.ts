@@ -1,5 +1,5 @@
 import { type ObservedSpan, RaftError, type SpanAttributes, type SpanEnd } from '@raft/base';
-import type { Emitter } from '@raft/base/helpers';
+import type { Emitter } from '@raft/base/internal';
 import type { Observers } from '../loop/observers.js';
 
 type Methods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;

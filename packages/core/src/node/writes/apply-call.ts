@@ -1,5 +1,5 @@
 import { type ApplyResult, EntryType, LeadershipLostError, type Proposal, RaftError, TimeoutError } from '@raft/base';
-import { type Burst, type CommandNeeds, shownNumber, withoutNothingHappened } from '@raft/base/helpers';
+import { type Burst, type CommandNeeds, shownNumber, withoutNothingHappened } from '@raft/base/internal';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ApplyCost } from './work-limit/apply-cost.js';

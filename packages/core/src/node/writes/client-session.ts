@@ -1,5 +1,5 @@
 import { type ApplyOptions, type ApplyResult, isIndeterminate, RaftError, type Random } from '@raft/base';
-import { SequenceWindow } from '@raft/base/helpers';
+import { SequenceWindow } from '@raft/base/internal';
 import { sequenceLimit } from '../../log/session-entry.js';
 import { memoryIsShort, neverProposed, overloaded } from '../loop/error-factories.js';
 import { timeoutOf } from '../loop/pending-calls.js';

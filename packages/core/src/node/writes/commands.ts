@@ -1,6 +1,6 @@
 import { CommandRejected, EntryType, type Proposal, RaftError } from '@raft/base';
-import type { CommandNeeds } from '@raft/base/helpers';
 import {
+  type CommandNeeds,
   commandTypeOf,
   isBytes,
   isLogForm,
@@ -13,7 +13,7 @@ import {
   toLogForm,
   validateWith,
   wholeMachine,
-} from '@raft/base/helpers';
+} from '@raft/base/internal';
 import { commandBytesOf } from '../../log/session-entry.js';
 import type { NodeCode } from '../config/node-code.js';
 import type { NodeContext } from '../context/context.js';

@@ -1,5 +1,5 @@
 import type { RaftError } from '@raft/base';
-import { BlockedTime, isTooLate, lateCheckMs, neededMs, QueueGrowth, RecentErrors } from '@raft/base/helpers';
+import { BlockedTime, isTooLate, lateCheckMs, neededMs, QueueGrowth, RecentErrors } from '@raft/base/internal';
 import { memoryIsShort, overloaded } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { TripTimer } from '../telemetry/trip-timer.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { RaftError } from '@raft/base';
-import type { CommandNeeds } from '@raft/base/helpers';
+import type { CommandNeeds } from '@raft/base/internal';
 import type { NodeOptions } from '../context/context.js';
 import { acceptsEveryCommand, checkCommand } from './commands.js';
 

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/base';
-import { type CommandNeeds, wholeMachine } from '@raft/base/helpers';
+import { type CommandNeeds, wholeMachine } from '@raft/base/internal';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ApplyCall } from './apply-call.js';
 

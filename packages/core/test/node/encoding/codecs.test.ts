@@ -1,6 +1,6 @@
 import { deserialize, serialize } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { resultCodecOf } from '@raft/base/helpers';
+import { resultCodecOf } from '@raft/base/internal';
 import { describe, expect, it } from 'vitest';
 import { type Codec, jsonCodec, rawCodec } from '../../../src/index.js';
 import { TestCluster } from '../support/cluster.js';

@@ -1,4 +1,4 @@
-import { Emitter } from '@raft/base/helpers';
+import { Emitter } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 import { type HealthLevel, silentLogger, systemClock } from '../../../src/index.js';
 import { HealthMonitor } from '../../../src/node/health/monitor.js';

@@ -1,4 +1,4 @@
-import { Emitter } from '@raft/base/helpers';
+import { Emitter } from '@raft/base/internal';
 import { expect, it } from 'vitest';
 import { silentLogger } from '../../../src/index.js';
 

@@ -1,4 +1,4 @@
-import { Emitter } from '@raft/base/helpers';
+import { Emitter } from '@raft/base/internal';
 import { defaultTuning, silentLogger } from '../../../src/index.js';
 import type { NodeContext } from '../../../src/node/context/context.js';
 import { Observers } from '../../../src/node/loop/observers.js';

@@ -1,6 +1,6 @@
 import { isUint8Array } from 'node:util/types';
 import { RaftError } from '@raft/base';
-import { heapSizeWithoutGaps } from '@raft/base/helpers';
+import { heapSizeWithoutGaps } from '@raft/base/internal';
 import type { KvEvent } from '../../types.js';
 
 interface Item<V> {

@@ -1,5 +1,5 @@
 import type { CallOptions, Clock, RaftError } from '@raft/base';
-import { withDeadline } from '@raft/base/helpers';
+import { withDeadline } from '@raft/base/internal';
 import type { Committer } from './types.js';
 
 interface Limits {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { settlesWithin } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 import type { Discovery } from '@raft/core';
 import { eventually, mustSettle } from '../../kit/waiting.js';
 import type { TestRegistry } from '../test-registry.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setImmediate as nextIteration, setTimeout as sleep } from 'node:timers/promises';
-import { settlesWithin } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 import { RaftError, type Storage } from '@raft/core';
 import { during, type Outage } from '../../kit/outage.js';
 import { checkRule } from '../../kit/rule.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { settlesWithin } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 import { RaftError } from '@raft/core';
 import { during, type Outage } from '../../kit/outage.js';
 import { assertSameBytes, bytes, type CaseBody, contents, rejection, whileOpen } from '../fixture.js';

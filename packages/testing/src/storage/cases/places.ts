@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { settlesWithin } from '@raft/base/helpers';
+import { settlesWithin } from '@raft/base/internal';
 import type { Storage } from '@raft/core';
 import { checkRule } from '../../kit/rule.js';
 import { bytes, caseTimeoutMs, contents, everything, set, whileOpen } from '../fixture.js';

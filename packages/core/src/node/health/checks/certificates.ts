@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { HealthFinding, HealthProbe, TlsListener } from '@raft/base';
-import { having } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 import type { NodeContext } from '../../context/context.js';
 import { worstOf } from '../tracker.js';
 

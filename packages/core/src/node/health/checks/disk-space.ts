@@ -1,5 +1,5 @@
 import type { HealthProbe } from '@raft/base';
-import { isMethod, sizeText } from '@raft/base/helpers';
+import { isMethod, sizeText } from '@raft/base/internal';
 import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
 import type { Snapshots } from '../../snapshots/snapshots.js';

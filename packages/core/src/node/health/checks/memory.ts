@@ -1,5 +1,5 @@
 import type { HealthProbe } from '@raft/base';
-import { sizeText } from '@raft/base/helpers';
+import { sizeText } from '@raft/base/internal';
 import type { NodeContext } from '../../context/context.js';
 
 /**

@@ -1,5 +1,5 @@
 import { type Clock, type HealthFinding, type HealthProbe, RaftError } from '@raft/base';
-import type { LostTime } from '@raft/base/helpers';
+import type { LostTime } from '@raft/base/internal';
 import { healthCheckKey } from '../../../disk/keys.js';
 import { backupAdvice } from '../../../util/advice.js';
 import type { RecentValues } from '../../../util/recent-values.js';

@@ -1,5 +1,5 @@
 import type { HealthFinding } from '@raft/base';
-import { zoneRiskOf } from '@raft/base/helpers';
+import { zoneRiskOf } from '@raft/base/internal';
 import type { NodeContext } from '../../context/context.js';
 import { isProven, type MemberFacts } from '../../membership/zones.js';
 import type { Crowding } from '../../monitoring/crowding.js';

@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { DiscoveredNode, Discovery, DiscoveryChange, PeerAddress, Timer } from '@raft/base';
 import { RaftError } from '@raft/base';
-import { Backoff, having } from '@raft/base/helpers';
+import { Backoff } from '@raft/base/helpers';
+import { having } from '@raft/base/internal';
 import { byId } from '../../../log/configuration.js';
 import { isSamePlace } from '../../../log/places.js';
 import { isLoopback } from '../../../util/loopback.js';

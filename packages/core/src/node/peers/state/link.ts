@@ -1,4 +1,4 @@
-import type { PartVersions } from '@raft/base/helpers';
+import type { PartVersions } from '@raft/base/internal';
 import { RecentValues } from '../../../util/recent-values.js';
 import type { Introduction } from '../../loop/peer-payloads.js';
 import { ClockSkew } from './clock-skew.js';

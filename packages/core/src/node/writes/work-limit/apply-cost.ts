@@ -1,4 +1,4 @@
-import type { CommandNeeds } from '@raft/base/helpers';
+import type { CommandNeeds } from '@raft/base/internal';
 
 /** The short mean covers the last 50 ms of work, so it rises at once when commands become costly. */
 const shortMs = 50;
