@@ -21,3 +21,12 @@ export { pause } from './time/pause.js';
 export { checkLibrary } from './versions/library-version.js';
 export { checkNodeVersion } from './versions/node-version.js';
 export { release14, release15 } from './versions/release-number.js';
+
+// The rest is no part of the promise. The packages of 0.14.0 import it from here, and a plain `npm update` gives them this
+// base. Delete it when 0.14.0 is no longer the previous release.
+
+/** @internal */
+// biome-ignore lint/performance/noReExportAll: a list would repeat internal.ts
+export * from './internal.js';
+/** @internal */
+export { withCallOptions as within } from './time/cancellable.js';

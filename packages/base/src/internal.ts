@@ -88,7 +88,7 @@ export { isPlainOnNetwork } from './network/hosts.js';
 export { callRules, consistencyAdvice } from './options/call-rules.js';
 export { wantedOf } from './options/option-rules.js';
 export { anyCase } from './text/any-case.js';
-export { durationPattern, parseDuration } from './text/duration-text.js';
+export { durationPattern, formatDuration, parseDuration } from './text/duration-text.js';
 export { sizeText } from './text/size-text.js';
 export { BlockedTime } from './time/blocked-time.js';
 export { settlesWithin, withCallOptions, withDeadline } from './time/cancellable.js';

@@ -9,7 +9,7 @@ const importsOf = (text: string) =>
     [...list.matchAll(/(?:type )?(\w+)(?: as \w+)?/g)].map(([, name]) => ({ name, from })),
   );
 
-const promised = importsOf(readSource('packages/base/src/helpers.ts').text);
+const promised = importsOf(readSource('packages/base/src/helpers.ts').text.split('@internal')[0]);
 const helpers = [...promised, ...importsOf(readSource('packages/base/src/internal.ts').text)];
 
 test('the helpers for plug-ins are these', async () => {
@@ -39,4 +39,11 @@ test('no plug-in uses the internal helpers, so that it works with every later ba
     ({ path, text }) => isPlugIn.test(path) && text.includes('@raft/base/internal'),
   );
   expect(users.map(({ path }) => path)).toEqual([]);
+});
+
+test('no package takes an internal helper from the entry for plug-ins', () => {
+  const taken = sourcesIn('src').flatMap(({ text }) =>
+    importsOf(text).filter(({ from }) => from === '@raft/base/helpers'),
+  );
+  expect(taken.filter((one) => !promised.some(({ name }) => name === one.name))).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import { inspect } from 'node:util';
-import { parseDuration } from '@raft/base/internal';
+import { formatDuration, parseDuration } from '@raft/base/internal';
 import { describe, expect, it } from 'vitest';
-import { formatDuration } from '../src/schema/format-duration.js';
 import { Secret, withoutCredentials } from '../src/values/secret.js';
 import { formatSize, parseSize } from '../src/values/size.js';
 

@@ -1,9 +1,8 @@
-import { durationPattern, parseDuration } from '@raft/base/internal';
+import { durationPattern, formatDuration, parseDuration } from '@raft/base/internal';
 import * as z from 'zod';
 import { mask, Secret } from '../values/secret.js';
 import { formatSize, parseSize, sizePattern } from '../values/size.js';
 import { readFlag, readNumber } from '../values/text.js';
-import { formatDuration } from './format-duration.js';
 
 /** Whether a value is text, a number or flag, or a list. */
 export type TextForm = 'text' | 'scalar' | 'list';
