@@ -6,6 +6,7 @@ export const usage = `usage: npm run sim -- [options]
   --seeds N [--from S] [--minutes M] [--workers W] [--json]   many seeds; exit code 1 on any violation
   --seed N [--trace]                                          one seed
   --only a,b  --without a,b   kinds of faults
+  --with a,b                  kinds of faults that every seed has, besides those that it draws
   --safety MS                 virtual milliseconds with faults
   --nodes N                   the initial voters of every seed
   --application FILE          runs that module's state machine and clients
@@ -21,6 +22,7 @@ const options = {
   seed: { type: 'string' },
   trace: { type: 'boolean', default: false },
   only: { type: 'string' },
+  with: { type: 'string' },
   without: { type: 'string' },
   safety: { type: 'string' },
   nodes: { type: 'string' },
@@ -57,7 +59,7 @@ export function readArguments(args: string[]): Arguments {
   if (values.minutes !== undefined && !(Number(values.minutes) > 0)) {
     throw new Error(`--minutes must be a number above 0, not "${values.minutes}"`);
   }
-  for (const name of [...(listOf(values.only) ?? []), ...(listOf(values.without) ?? [])]) {
+  for (const name of [values.only, values.with, values.without].flatMap((text) => listOf(text) ?? [])) {
     if (!faultNames.includes(name)) {
       throw new Error(`there is no fault "${name}"; choose from: ${faultNames.join(', ')}`);
     }

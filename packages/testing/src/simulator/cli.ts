@@ -47,6 +47,7 @@ const { application, without } = await loadApplication(applicationUrl);
 
 const plan: PlanOverrides = {
   only: listOf(values.only),
+  with: listOf(values.with),
   without: without === undefined ? listOf(values.without) : [...without, ...(listOf(values.without) ?? [])],
   safetyMs: numberOf(values.safety),
   nodes: numberOf(values.nodes),

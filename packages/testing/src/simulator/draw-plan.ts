@@ -37,7 +37,9 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   // With `autoRejoin`, the cluster would race the simulated operator to replace a harmed member.
   const mayLeave = left.includes('membership') && !left.some((name) => harms.includes(name));
   const mayJoin = left.includes('membership') && !(mayLeave && left.includes('leavers'));
-  const on = left.filter((name) => (name !== 'leavers' || mayLeave) && (name !== 'joins' || mayJoin));
+  const mayRegister = left.includes('moves') && !(mayJoin && left.includes('joins'));
+  const isPossible: Readonly<Record<string, boolean>> = { leavers: mayLeave, joins: mayJoin, registry: mayRegister };
+  const on = left.filter((name) => isPossible[name] ?? true);
   const workload = rng.stream('workload');
   const clients = workload.int(2, 6);
   const sessions = rng.stream('sessions');

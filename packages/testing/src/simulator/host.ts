@@ -1,4 +1,4 @@
-import type { RaftError, RaftNodeOptions } from '@raft/core';
+import type { PeerAddress, RaftError, RaftNodeOptions } from '@raft/core';
 import { VirtualClock } from './clock.js';
 import type { CrashPoint } from './crash-points.js';
 import { Disk, type DiskCopy, type Rotten } from './disk/disk.js';
@@ -11,20 +11,25 @@ import type { Rng } from './engine/random.js';
 import { isBeyondBudget, isHealed, promisedBy } from './fault-budget.js';
 import { HostChecker } from './invariants/host-checker.js';
 import { startLeaderTask } from './invariants/leader-tasks.js';
-import { leavingOptions } from './leaving.js';
 import { listen } from './listen.js';
 import { MachineClock } from './machine-clock.js';
-import type { Abandon, Harm, Host, Promised, World } from './model.js';
+import type { Abandon, Harm, Host, HostChecks, Promised, World } from './model.js';
 import { SimulatedEndpoint } from './network/endpoint.js';
 import { Operator } from './operator.js';
+import { registryOptions } from './registry-options.js';
 import { SimulatedProcess } from './run.js';
 import { InjectedSnapshotFailure } from './workload/machine.js';
 
+/** The options by which a node finds its cluster. */
+export type Contacts = Pick<RaftNodeOptions, 'peers' | 'join' | 'discovery' | 'bootstrapExpect'>;
+
 export class SimulatedHost implements Host {
-  readonly address: { readonly id: string; readonly address: string; readonly port: number };
+  address: PeerAddress;
+  isMoving = false;
+  listed: readonly PeerAddress[] | null = null;
   readonly disk: Disk;
   readonly clock: MachineClock;
-  readonly watch: HostChecker;
+  readonly watch: HostChecks;
   readonly random: Rng;
   readonly rng: Rng;
   behaviour: DiskBehaviour = healthyDisk();
@@ -60,15 +65,21 @@ export class SimulatedHost implements Host {
     readonly world: World,
     readonly number: number,
     readonly id: string,
+    readonly name: string = id,
+    watch?: HostChecks,
   ) {
-    this.address = { id, address: id, port: 7_000 + number };
+    this.address = { id, address: name, port: 7_000 + number };
     this.applicationVersion = world.plan.latestVersion ?? 1;
     this.highestVersion = this.applicationVersion;
-    this.rng = world.rng.stream(`host ${id}`);
-    this.random = world.rng.stream(`node ${id}`);
+    this.rng = world.rng.stream(`host ${name}`);
+    this.random = world.rng.stream(`node ${name}`);
     this.clock = new MachineClock(this.rng.between(1_000, 1_000_000));
-    this.watch = new HostChecker(this);
+    this.watch = watch ?? new HostChecker(this);
     this.disk = new Disk(this.watch);
+  }
+
+  get isClone(): boolean {
+    return false;
   }
 
   get isFounder(): boolean {
@@ -101,6 +112,8 @@ export class SimulatedHost implements Host {
     this.promised = this.harm === null && harm === 'damaged' ? promisedBy(this.disk) : null;
     if (this.harm === null) this.checkHealed();
     this.harm = harm;
+    // With all members in `peers`, an empty node would try to bootstrap a cluster of those.
+    this.listed = null;
     this.wasHarmed = true;
     this.witnesses.push(this.disk.durableLog.copy());
     // After a recovery, most machines are empty ones that wait to be added.
@@ -116,7 +129,7 @@ export class SimulatedHost implements Host {
         return;
       }
       this.world.coverage.healed++;
-      this.world.trace.line(this.id, () => 'is well again');
+      this.world.trace.line(this.name, () => 'is well again');
       this.harm = null;
       this.rotten = null;
       this.promised = null;
@@ -179,16 +192,18 @@ export class SimulatedHost implements Host {
     const { world } = this;
     const run = new SimulatedProcess(++this.runs, this.disk.live.keys.length > 0);
     this.run = run;
+    run.startedAt = world.now;
     run.applicationVersion = this.applicationVersion;
     run.clock = new VirtualClock(this, run);
     run.machine = world.options.application.machine(this, run);
     const { RaftNode } = world.engine;
+    const contacts = this.contacts(run);
+    run.peers = contacts.peers ?? [];
     run.node = new RaftNode({
       ...world.plan.tuningOf(this.number),
-      ...leavingOptions(this, run),
       nodeId: this.id,
       clusterId: 'simulated',
-      ...this.founding(run),
+      ...contacts,
       stateMachine: run.machine,
       storage: new VirtualStorage(this, run),
       transport: new SimulatedEndpoint(world.network, this, run),
@@ -196,26 +211,38 @@ export class SimulatedHost implements Host {
       random: this.random.next,
     });
     if (run.recovers) world.coverage.restarts++;
-    world.trace.line(this.id, () => `starts (run ${run.number})`);
+    world.trace.line(this.name, () => `starts (run ${run.number})`);
     world.touch(this, run);
-    listen(this, run);
+    this.observe(run);
     run.node.start().then(
       () => {
         if (run.dead || run.state !== 'starting') return;
         run.state = 'running';
-        world.trace.line(this.id, () => `is up in term ${run.node.term}`);
-        startLeaderTask(this, run);
+        world.trace.line(this.name, () => `is up in term ${run.node.term}`);
+        this.started(run);
       },
       (error: RaftError) => this.failed(run, error),
     );
   }
 
-  /** The node's bootstrap options. */
-  private founding(run: SimulatedProcess): Pick<RaftNodeOptions, 'peers' | 'join' | 'discovery' | 'bootstrapExpect'> {
+  protected observe(run: SimulatedProcess): void {
+    listen(this, run);
+  }
+
+  protected started(run: SimulatedProcess): void {
+    startLeaderTask(this, run);
+  }
+
+  protected contacts(run: SimulatedProcess): Contacts {
+    return { ...registryOptions(this, run), ...this.founding(run) };
+  }
+
+  private founding(run: SimulatedProcess): Contacts {
     const { options, hosts, plan } = this.world;
     if (options.discovery !== undefined) {
       return { discovery: options.discovery(this, run), bootstrapExpect: plan.nodes };
     }
+    if (this.listed !== null) return { peers: this.listed };
     if (this.joins) return { join: hosts.map(({ address: { address, port } }) => `${address}:${port}`) };
     const isTold = this.isFounder && !this.forgetsPeers;
     return { peers: isTold ? hosts.filter((host) => host.isFounder).map((host) => host.address) : [] };
@@ -225,7 +252,7 @@ export class SimulatedHost implements Host {
     if (run.dead || run.state === 'failed') return;
     run.state = 'failed';
     this.world.coverage.selfStops++;
-    this.world.trace.line(this.id, () => `fails: ${error.code} ${error.message}`);
+    this.world.trace.line(this.name, () => `fails: ${error.code} ${error.message}`);
     const isDisowned = this.isDisownedBy(error);
     // Its intact records may end in a time when it had no peer to be repaired from. It then refuses to start, and is replaced.
     const isRefused = isDisowned || (this.harm === 'damaged' && error.code === 'RAFT_STORAGE_CORRUPT' && this.wasAlone);
@@ -294,7 +321,7 @@ export class SimulatedHost implements Host {
     const recovering = run.recovers && run.state === 'starting';
     this.end(run);
     const { kept, lost } = this.disk.crash(this.rng);
-    world.trace.line(this.id, () => `crashes ${how}; ${lost} writes lost, ${kept} unsynced ones kept`);
+    world.trace.line(this.name, () => `crashes ${how}; ${lost} writes lost, ${kept} unsynced ones kept`);
     world.trace.mix(5, this.number, lost);
     world.coverage.crashes++;
     if (recovering) world.coverage.recoveryCrashes++;
@@ -340,7 +367,7 @@ export class SimulatedHost implements Host {
     if (run === null || run.state !== 'running') return;
     run.state = 'stopping';
     world.coverage.cleanStops++;
-    world.trace.line(this.id, () => `is asked to stop${graceful ? ' gracefully' : ''}`);
+    world.trace.line(this.name, () => `is asked to stop${graceful ? ' gracefully' : ''}`);
     run.node.stop({ graceful, timeoutMs: 1_000 }).then(
       () => {
         if (run.dead) return;

@@ -5,6 +5,7 @@ import { hasAllVoters, isBeyondBudget } from './fault-budget.js';
 import { checkReleased } from './invariants/backups.js';
 import { checkResultsStored } from './invariants/session-results.js';
 import type { Host, Workload, World } from './model.js';
+import { isAt } from './moves.js';
 
 /** Virtual milliseconds within which a fault-free cluster must recover. */
 const boundMs = 90_000;
@@ -128,6 +129,8 @@ function problemOf(world: World): string | null {
   const { configuration } = leader.log;
   if (configuration.oldVoters !== null) return 'a change of the membership is not complete';
   if (!configuration.voters.includes(leaders[0]!.id)) return `${leaders[0]!.id} is leader but not a voter`;
+  const misplaced = configuration.members.find((member) => !isAt(member, world.host(member.id)!));
+  if (misplaced !== undefined) return `the new address of ${misplaced.id} is not stored`;
   const waiting = configuration.members.find(
     ({ id, promote }) => promote === true && configuration.learners.includes(id),
   );

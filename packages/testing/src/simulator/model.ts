@@ -44,7 +44,15 @@ export interface Host {
   readonly world: World;
   readonly number: number;
   readonly id: string;
-  readonly address: { readonly id: string; readonly address: string; readonly port: number };
+  /** Names the machine. It is the id, except for a clone, which has the id of its original. */
+  readonly name: string;
+  readonly isClone: boolean;
+  /** It changes only while the host is down. */
+  address: PeerAddress;
+  /** It has moved, and not every member has stored its address yet. */
+  isMoving: boolean;
+  /** The `peers` of its next start, if they are not the usual ones: out of date, or with all members. */
+  listed: readonly PeerAddress[] | null;
   readonly disk: Disk;
   readonly clock: MachineClock;
   readonly watch: HostChecks;
@@ -159,6 +167,20 @@ export interface HostChecks extends LogWatcher {
   replaces(run: SimulatedProcess, from: number): void;
 }
 
+/** The invariants on what clones do to the members. */
+export interface CloneChecks {
+  /** `looksMoved`: the clone tells the members an address of its own. */
+  add(clone: Host, traits: { readonly looksMoved: boolean }): void;
+  delete(clone: Host): void;
+  /** The id for a command that is given to a clone. */
+  newCommandId(): number;
+  /** The member is about to send to the clone. This may stop the clone. */
+  dialling(member: Endpoint, clone: Host): void;
+  receiving(member: Endpoint, from: Host, bootId: string, message: Message, sentAt: number): void;
+  check(member: Host): void;
+  applied(member: Host, command: number): void;
+}
+
 /** The transport of one run of a node. It ends with the run. */
 export interface Endpoint extends Transport {
   context: TransportContext | null;
@@ -170,7 +192,7 @@ export interface Endpoint extends Transport {
   address(): { readonly address: string; readonly port: number };
 }
 
-/** The network as endpoints use it and faults control it. */
+/** The network as endpoints use it and faults control it. Links are between machines, and a member's machine has its id as name. */
 export interface Network {
   behaviour: NetworkBehaviour;
   readonly archive: Archive;
@@ -240,7 +262,9 @@ export interface World {
   readonly coverage: Coverage;
   readonly ledger: Ledger;
   readonly network: Network;
+  /** The machines of the cluster, without clones. */
   readonly hosts: readonly Host[];
+  readonly clones: CloneChecks;
   readonly engine: EngineModule;
   /** Proposes many commands at once, on the given node or on any. Set by the clients. */
   burst: (count: number, on?: Host) => void;

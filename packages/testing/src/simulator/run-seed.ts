@@ -55,11 +55,15 @@ export interface SeedResult {
   readonly trace: readonly string[];
 }
 
+/** They test the engine alone, and an application's oracles would take a clone's state machine for a member's. */
+const addressFaults = ['moves', 'copies'];
+
 /** Runs one seed and checks it. */
 export async function runSeed(seed: number, options: SeedOptions): Promise<SeedResult> {
   // An application's own work makes a large cluster too slow for its tests, unless it asks for one.
   const nodes = options.plan?.nodes ?? (options.application && drawFewNodes(seed));
-  const plan = planFor(seed, { ...options.plan, nodes });
+  const without = [...(options.plan?.without ?? []), ...(options.application === undefined ? [] : addressFaults)];
+  const plan = planFor(seed, { ...options.plan, nodes, without });
   const { engine, wire = null, trace = false, countAssertions = true, slow, application = objects } = options;
   const world = new SimulatedWorld(seed, plan, { engine, wire, countAssertions, verbose: trace, application });
   const clients = application.workload(world);

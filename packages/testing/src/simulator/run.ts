@@ -1,4 +1,4 @@
-import type { Clock, RaftNode, StateMachine } from '@raft/core';
+import type { Clock, PeerAddress, RaftNode, StateMachine } from '@raft/core';
 
 /** The state machine of one run of a node, and what the invariants need to know of it. */
 export interface SimulatedMachine extends StateMachine {
@@ -19,6 +19,9 @@ export class SimulatedProcess {
   node!: RaftNode;
   clock!: Clock & { readonly armed: number };
   machine!: SimulatedMachine;
+  /** The virtual time of its start, and its option `peers`. */
+  startedAt = 0;
+  peers: readonly PeerAddress[] = [];
   /** The host's application version at the start. */
   applicationVersion = 1;
   /** The factor by which its timing options were last changed. */

@@ -5,8 +5,9 @@ import { Rng } from './engine/random.js';
 import { Trace } from './engine/trace.js';
 import { Violation } from './engine/violation.js';
 import { SimulatedHost } from './host.js';
+import { CloneChecker } from './invariants/clones.js';
 import { Ledger } from './invariants/ledger.js';
-import type { Backup, Duty, Host, Network, World, WorldOptions } from './model.js';
+import type { Backup, CloneChecks, Duty, Host, Network, World, WorldOptions } from './model.js';
 import { SimulatedNetwork } from './network/network.js';
 import type { Plan } from './plan.js';
 import type { SimulatedProcess } from './run.js';
@@ -31,6 +32,7 @@ export class SimulatedWorld implements World {
   readonly ledger: Ledger;
   readonly network: Network;
   readonly hosts: readonly Host[];
+  readonly clones: CloneChecks = new CloneChecker(this);
   readonly engine: EngineModule;
   private readonly queue = new EventQueue();
   burst: (count: number, on?: Host) => void = () => {};

@@ -11,6 +11,7 @@ test.each([
   ['--minutes 30m', '--minutes must be a number above 0, not "30m"'],
   ['--only delays,crash', /there is no fault "crash"; choose from: .*crashes/],
   ['--without link', 'there is no fault "link"'],
+  ['--with move', 'there is no fault "move"'],
   ['--application missing.mjs', 'there is no file missing.mjs'],
   ['--seads 5', "Unknown option '--seads'"],
 ])('rejects %s', (line, message) => {

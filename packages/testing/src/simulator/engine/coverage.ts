@@ -87,6 +87,11 @@ export const coverageNames = [
   'stateCopies',
   'minoritiesLost',
   'minoritiesExcused',
+  'moves',
+  'restartsForMoves',
+  'clones',
+  'clonesExcused',
+  'cloneWrites',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];

@@ -1,10 +1,12 @@
 import type { World } from '../model.js';
 import { checkpoints, deploys, timers } from './application.js';
 import { backups } from './backups.js';
+import { copies } from './copies.js';
 import { diskErrors, hangs, outOfOrderDisks, slowDisks, throttledDisks } from './disk.js';
 import { contextOf, type FaultKind } from './kind.js';
 import { bursts, companions, handovers, strandings } from './load.js';
 import { joins, leavers, membership, transfers } from './membership.js';
+import { moves, registry } from './moves.js';
 import {
   corruption,
   delays,
@@ -87,6 +89,9 @@ export const laterKinds: readonly FaultKind[] = [
   checkpoints,
   lostMinority,
   joins,
+  moves,
+  registry,
+  copies,
 ];
 
 /** Starts the kinds that the plan has. */

@@ -144,7 +144,8 @@ function checkDone(world: World, { what, isDone }: Change, { index }: Membership
   else if (!isDone(configuration)) world.violate('done as asked', `${what}: entry ${index} says something else`);
 }
 
-function begin(world: World, host: Host, what: string, call: Promise<unknown>): void {
+/** Counts an administrative call until it settles, and checks its error. */
+export function begin(world: World, host: Host, what: string, call: Promise<unknown>): void {
   const { run } = host;
   world.administrative++;
   let settled = false;
@@ -175,6 +176,8 @@ function begin(world: World, host: Host, what: string, call: Promise<unknown>): 
 
 /** Whether a membership change or a leadership transfer may fail with this error. */
 export function isExpectedRefusal(world: World, { code, details }: RaftError): boolean {
+  // A member that has moved is added at another address than its stored one.
+  if (code === 'RAFT_PEER_EXISTS') return world.coverage.moves > 0;
   if (code !== 'RAFT_IDENTITY_CONFLICT') return expectedRefusals.has(code);
   // A call that is retried finds its node added already, and that node may have lost its storage since.
   const added = world.host(String(details.nodeId));

@@ -10,6 +10,8 @@ import type { FaultContext, FaultKind } from './kind.js';
 
 function mayHarm(world: World, host: Host): boolean {
   const { hosts, plan, ledger } = world;
+  // A member is found at a new address by its data, and finds the others by theirs.
+  if (hosts.some(({ isMoving }) => isMoving)) return false;
   if (mayHaveFewerVoters(world)) {
     const committed = [...ledger.configurations.values()].at(-1);
     if (committed === undefined || isBeyondBudget(world) || !hasIntactQuorum(world, committed, host)) return false;

@@ -57,7 +57,7 @@ const boundMs = 120_000;
  */
 export async function runFormation(seed: number, options: FormationOptions): Promise<FormationResult> {
   const { engine, wire = null, trace = false } = options;
-  const drawn = planFor(seed, { nodes: founders, without: faultKinds.map(({ name }) => name) });
+  const drawn = planFor(seed, { nodes: founders, without: [...faultKinds.map(({ name }) => name), 'moves', 'copies'] });
   const plan = { ...drawn, spares: 1, safetyMs: 60_000 };
   const settings = { engine, wire, countAssertions: true, verbose: trace, application: objects };
   const world = new SimulatedWorld(seed, plan, {

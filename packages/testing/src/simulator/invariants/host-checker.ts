@@ -44,6 +44,7 @@ export class HostChecker implements HostChecks {
       }
       return;
     }
+    world.clones.check(this.host);
     if (runtime.replica.admitted) {
       this.checkAdmission();
       this.checkMemory(run, runtime.replica);
@@ -122,6 +123,7 @@ export class HostChecker implements HostChecks {
     // What the lost cluster committed after the recovered state is not in this ledger.
     if (this.host.isFormerMember) return;
     const { ledger } = world;
+    world.clones.applied(this.host, command);
     ledger.state(id, index, run.machine.chain, 'applied');
     ledger.command(id, command, index);
     // The node appended the entry itself, so no response to its caller can be lost.

@@ -7,12 +7,16 @@ export class SimulatedEndpoint implements Endpoint {
   private readonly peers = new Map<string, PeerAddress>();
   /** The addresses that peers advertised, for responding to a peer that was never added. */
   private readonly heard = new Map<string, PeerAddress>();
+  /** The host may move while the last messages of this run are on their way. */
+  private readonly place: PeerAddress;
 
   constructor(
     private readonly network: Network,
     readonly host: Host,
     readonly run: SimulatedProcess,
-  ) {}
+  ) {
+    this.place = host.address;
+  }
 
   async start(context: TransportContext): Promise<void> {
     if (this.run.dead) return new Promise(() => {});
@@ -64,6 +68,6 @@ export class SimulatedEndpoint implements Endpoint {
   }
 
   address(): { readonly address: string; readonly port: number } {
-    return this.host.address;
+    return this.place;
   }
 }

@@ -3,6 +3,7 @@ import type { Message, PeerAddress, Sender } from '@raft/core';
 import type { Endpoint, Host, Network, World } from '../model.js';
 import { Archive, isReplayable } from './archive.js';
 import { calm, type NetworkBehaviour } from './behaviour.js';
+import { Connections } from './connections.js';
 import { damaged } from './corruption.js';
 import { describe } from './describe.js';
 import { laneOf } from './lanes.js';
@@ -11,7 +12,7 @@ import type { Cut } from './topology.js';
 /** When the network heals, a connection with a longer delay than this is reset. */
 const sluggishMs = 1_000;
 
-/** A directed link between two nodes. */
+/** A directed link between two machines. */
 interface Link {
   /** The number of active cuts on this link. */
   cuts: number;
@@ -27,22 +28,43 @@ interface Link {
   lossReported: boolean;
 }
 
+/** The way of one message. */
+interface Envelope {
+  readonly from: Endpoint;
+  readonly sender: Sender;
+  /** The id that the sender expects, and where it dials that id. */
+  readonly to: string;
+  readonly address: string;
+  readonly link: Link;
+  readonly sentAt: number;
+}
+
+type Place = Pick<PeerAddress, 'address' | 'port'>;
+
 /** Carries messages between hosts, and loses, delays and repeats them. */
 export class SimulatedNetwork implements Network {
   behaviour: NetworkBehaviour = { ...calm };
   readonly archive = new Archive();
   private readonly links = new Map<string, Link>();
   private readonly listening = new Map<string, Endpoint>();
+  /** Null unless the plan has moves or copies. Other seeds test the engine with a transport that never calls `onReachable`. */
+  private readonly connections: Connections | null;
 
-  constructor(private readonly world: World) {}
+  constructor(private readonly world: World) {
+    const isByAddress = world.plan.faults.some((name) => name === 'moves' || name === 'copies');
+    this.connections = isByAddress ? new Connections((from, to, reason) => this.close(from, to, reason)) : null;
+  }
 
   listen(endpoint: Endpoint): void {
-    this.listening.set(addressOf(endpoint.host), endpoint);
+    this.listening.set(keyOf(endpoint.host.address), endpoint);
   }
 
   closed(host: Host): void {
-    const wasListening = this.listening.delete(addressOf(host));
-    if (wasListening && this.world.plan.faults.includes('hints')) this.hintDown(host.id);
+    const endpoint = this.listening.get(keyOf(host.address));
+    if (endpoint === undefined) return;
+    this.listening.delete(keyOf(host.address));
+    this.connections?.ended(endpoint);
+    if (!host.isClone && this.world.plan.faults.includes('hints')) this.hintDown(host.id);
   }
 
   hintDown(id: string): void {
@@ -59,8 +81,11 @@ export class SimulatedNetwork implements Network {
     const { behaviour } = this;
     const rng = world.streams.network;
     world.coverage.messages++;
-    const link = this.link(from.host.id, to);
-    world.trace.line(from.host.id, () => `→ ${to} ${describe(message)}`);
+    const peer = from.addressOf(to);
+    const address = peer === null ? '' : keyOf(peer);
+    const machine = this.dial(from, address)?.name ?? to;
+    const link = this.link(from.host.name, machine);
+    world.trace.line(from.host.name, () => `→ ${machine} ${describe(message)}`);
     const isFiltered = link.filtered === message.type && world.now < link.filteredUntil;
     if (link.cuts > 0 || isFiltered || (behaviour.dropRate > 0 && rng.chance(behaviour.dropRate))) {
       this.lost(from, to, link, 'lost on the way');
@@ -70,7 +95,7 @@ export class SimulatedNetwork implements Network {
     if (behaviour.corruptRate > 0 && world.options.wire !== null && rng.chance(behaviour.corruptRate)) {
       world.coverage.corrupted++;
       damaged(world, message, rng);
-      this.reset(from.host.id, to);
+      this.resetLink(link, from, to);
       return;
     }
     const overtakes = behaviour.reorderRate > 0 && isReplayable(message) && rng.chance(behaviour.reorderRate);
@@ -79,23 +104,24 @@ export class SimulatedNetwork implements Network {
     const sender: Sender = { id: from.host.id, incarnation: from.context!.identity.incarnation };
     const carried = this.carry(message);
     const { epoch } = link;
-    const peer = from.addressOf(to);
+    const sentAt = world.now;
     const arrive = (): void => {
       if (link.epoch !== epoch || link.cuts > 0) this.lost(from, to, link, 'the connection broke');
-      else this.deliver(from, sender, to, peer === null ? '' : `${peer.address}:${peer.port}`, carried(), link);
+      else this.deliver({ from, sender, to, address, link, sentAt }, carried());
     };
     world.schedule(at - world.now, arrive);
     if (!isReplayable(message)) return;
-    this.archive.keep({ sender, to, message });
+    // A replay goes to the member, wherever the message went.
+    if (!from.host.isClone && machine === to) this.archive.keep({ sender, to, message });
     if (behaviour.duplicateRate > 0 && rng.chance(behaviour.duplicateRate)) {
       world.coverage.duplicated++;
       world.schedule(at - world.now + rng.exponential(behaviour.meanDelayMs * 3), arrive);
     }
   }
 
-  idAt(from: Host, { address, port }: Pick<PeerAddress, 'address' | 'port'>): string | null {
-    const id = this.listening.get(`${address}:${port}`)?.host.id;
-    return id === undefined || this.link(from.id, id).cuts > 0 ? null : id;
+  idAt(from: Host, place: Place): string | null {
+    const host = this.listening.get(keyOf(place))?.host;
+    return host === undefined || this.link(from.name, host.name).cuts > 0 ? null : host.id;
   }
 
   replay(): void {
@@ -103,7 +129,7 @@ export class SimulatedNetwork implements Network {
     if (letter === undefined) return;
     const { sender, to, message } = letter;
     const target = this.world.host(to);
-    const endpoint = target === undefined ? undefined : this.listening.get(addressOf(target));
+    const endpoint = target === undefined ? undefined : this.listening.get(keyOf(target.address));
     if (target === undefined || endpoint === undefined) return;
     this.world.coverage.replayed++;
     this.world.trace.line(target.id, () => `← ${sender.id} once more: ${describe(message)}`);
@@ -132,12 +158,9 @@ export class SimulatedNetwork implements Network {
   }
 
   reset(from: string, to: string): void {
-    const link = this.link(from, to);
-    link.epoch++;
-    this.world.coverage.connectionResets++;
     const host = this.world.host(from);
-    const endpoint = host === undefined ? undefined : this.listening.get(addressOf(host));
-    if (endpoint !== undefined) this.report(endpoint, to, link, 'the connection was reset');
+    const endpoint = host === undefined ? undefined : this.listening.get(keyOf(host.address));
+    this.resetLink(this.link(from, to), endpoint, to);
   }
 
   heal(): void {
@@ -151,8 +174,29 @@ export class SimulatedNetwork implements Network {
       // Reset a clogged connection, or its backlog would delay everything after it.
       Object.assign(link.lastArrival, { control: 0, log: 0, snapshot: 0 });
       const [from, to] = key.split('>');
-      this.reset(from!, to!);
+      if (this.world.host(to!) !== undefined) this.reset(from!, to!);
     }
+  }
+
+  /** The clone that the sender is about to reach at the address; undefined if none listens there. */
+  private dial(from: Endpoint, address: string): Host | undefined {
+    const host = this.listening.get(address)?.host;
+    if (host?.isClone !== true) return undefined;
+    if (!from.host.isClone) this.world.clones.dialling(from, host);
+    return host;
+  }
+
+  private resetLink(link: Link, from: Endpoint | undefined, to: string): void {
+    link.epoch++;
+    this.world.coverage.connectionResets++;
+    if (from !== undefined) this.report(from, to, link, 'the connection was reset');
+  }
+
+  /** The other side has closed the connection. */
+  private close(from: Endpoint, to: Endpoint, reason: string): void {
+    const link = this.link(from.host.name, to.host.name);
+    link.epoch++;
+    this.report(from, to.host.id, link, reason);
   }
 
   private link(from: string, to: string): Link {
@@ -180,14 +224,7 @@ export class SimulatedNetwork implements Network {
     return () => wire.decodeMessage(bytes);
   }
 
-  private deliver(
-    from: Endpoint,
-    sender: Sender,
-    to: string,
-    address: string,
-    message: Message | undefined,
-    link: Link,
-  ): void {
+  private deliver({ from, sender, to, address, link, sentAt }: Envelope, message: Message | undefined): void {
     const endpoint = this.listening.get(address);
     if (message === undefined || endpoint === undefined || endpoint.host.id !== to) {
       this.lost(from, to, link, 'nobody listens there');
@@ -195,10 +232,13 @@ export class SimulatedNetwork implements Network {
     }
     const { world } = this;
     const { host, run } = endpoint;
-    endpoint.connectedFrom(from.host.address);
+    endpoint.connectedFrom({ id: sender.id, ...from.address() });
+    // The sender may have ended since.
+    if (this.listening.get(keyOf(from.address())) === from) this.connections?.carried(from, endpoint);
     world.trace.mix(1, host.number, from.host.number * 32 + message.type.length);
     host.enter(run, () => {
-      world.trace.line(host.id, () => `← ${sender.id} ${describe(message)}`);
+      world.trace.line(host.name, () => `← ${from.host.name} ${describe(message)}`);
+      if (!host.isClone) world.clones.receiving(endpoint, from.host, sender.incarnation, message, sentAt);
       host.watch.deliveries.receiving(run, sender.id, message, () => endpoint.context?.onMessage(sender, message));
     });
   }
@@ -217,10 +257,13 @@ export class SimulatedNetwork implements Network {
     this.world.schedule(delay, () => {
       link.lossReported = false;
     });
-    from.host.post(from.run, delay, () => from.context?.onUnreachable(to, reason));
+    from.host.post(from.run, delay, () => {
+      this.connections?.lost(from, to);
+      from.context?.onUnreachable(to, reason);
+    });
   }
 }
 
-function addressOf(host: Host): string {
-  return `${host.address.address}:${host.address.port}`;
+function keyOf({ address, port }: Place): string {
+  return `${address}:${port}`;
 }

@@ -17,7 +17,7 @@ const safetyMs = 30_000;
 export function successorOf(old: World, remains: Remains): World {
   // The operator alone changes the membership, and until the cluster has grown it cannot lose any storage.
   const faults = old.plan.faults.filter(
-    (name) => !['membership', 'leavers', 'joins', 'deploys', ...harms].includes(name),
+    (name) => !['membership', 'leavers', 'joins', 'deploys', 'moves', 'registry', 'copies', ...harms].includes(name),
   );
   const tuningOf = (node: number) => ({ ...old.plan.tuningOf(node), deadServerCleanup: false });
   const plan = { ...old.plan, faults, safetyMs, tuningOf, beyondBudget: false };

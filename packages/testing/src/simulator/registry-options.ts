@@ -5,10 +5,11 @@ import type { SimulatedProcess } from './run.js';
 
 const registries = new WeakMap<World, Registry>();
 
-/** The options with which a node leaves when it stops, if the plan has `leavers`. */
-export function leavingOptions(host: Host, run: SimulatedProcess): Partial<RaftNodeOptions> {
+/** The options for the fault `leavers`, with which a node leaves when it stops, or for the fault `registry`. */
+export function registryOptions(host: Host, run: SimulatedProcess): Partial<RaftNodeOptions> {
   const { world } = host;
-  if (!world.plan.faults.includes('leavers')) return {};
+  const leaves = world.plan.faults.includes('leavers');
+  if (!leaves && !world.plan.faults.includes('registry')) return {};
   let registry = registries.get(world);
   if (registry === undefined) {
     registry = new Registry(world);
@@ -16,5 +17,6 @@ export function leavingOptions(host: Host, run: SimulatedProcess): Partial<RaftN
     registries.set(world, registry);
   }
   const discovery = registry.discovery(host, run);
+  if (!leaves) return { discovery, autoJoin: false };
   return { discovery, autoRejoin: true, removeUnlistedAfterMs: 15_000, leaveOnStop: true };
 }
