@@ -51,8 +51,10 @@ export function attendMoves(world: World): void {
     if (unfound.length === 0) waitingSince = world.now;
     if (world.now - waitingSince < patienceMs) return;
     waitingSince = world.now;
+    const hidden = world.phase === 'liveness' ? unfound.filter((host) => isHiddenFromSome(host, members)) : [];
+    for (const host of hidden) host.listed = committedMembers(world).map(({ address }) => address);
     const hasCause = (host: Host): boolean =>
-      hasStalePeers(host) || (unfound.includes(host) && mayLookLikeCopy(host, members));
+      hasStalePeers(host) || hidden.includes(host) || (unfound.includes(host) && mayLookLikeCopy(host, members));
     for (const host of members.filter((one) => !one.held && hasCause(one))) restart(host);
   };
   poll();
@@ -67,6 +69,20 @@ function misplaces(host: Host, other: Host): boolean {
 
 function hasStalePeers({ run, world }: Host): boolean {
   return run!.peers.some((peer) => !isAt(peer, world.host(peer.id)!));
+}
+
+/**
+ * Its `peers` leave out a member that has missed the moves of all that they list, so that this member takes them for those of
+ * a test system. The guide demands all members in `peers` after several moves.
+ */
+function isHiddenFromSome(host: Host, members: readonly Host[]): boolean {
+  const listed = host.run!.peers.map(({ id }) => host.world.host(id)!);
+  if (listed.length === 0 || host.harm !== null) return false;
+  const knowsNone = (other: Host): boolean => {
+    const stored = inspect(other.run!.node)!.replica.log.configuration.members;
+    return !listed.some((one) => stored.some((member) => isAt(member, one)));
+  };
+  return members.some((other) => !listed.includes(other) && misplaces(other, host) && knowsNone(other));
 }
 
 /** Another member has restarted before it found this one, or may have heard its old process after the new one. */
