@@ -2,7 +2,7 @@
  * Does what an operator does. The programs of a release's manual run with a nearly full map and a backlog, and are upgraded by the
  * steps of today's guide alone, with a rollback halfway. A client of the release keeps calling, and no call may fail.
  */
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loaderOf } from '../../compat/checkout.mjs';
@@ -45,6 +45,9 @@ class Deployment {
       const program = adapt(printedProgram(name, join(this.#old, 'docs/guides/deploying.md')));
       for (const project of Object.values(this.#projects)) project.write(name, program);
     }
+    const certificates = printedLines('certificates', 'deploying.md', 'runbook').replace(/10\.0\.0\.\d/g, '127.0.0.1');
+    const command = `node ${join(this.#old, 'packages/cli/dist/cli.js')}`;
+    await this.#projects.old.run(certificates.replaceAll('npx raft', command), this.folder);
   }
 
   /** @param {string} name a member's id, or `replica` @param {'old' | 'new'} release */
@@ -84,7 +87,8 @@ export async function rehearseUpgrade(old, log) {
     for (const id of ids) deployment.start(id, 'old');
     const load = loaderOf(old);
     const { joinCluster } = await load('node/index');
-    const options = { endpoints: deployment.endpoints, token: /APP_TOKEN=(\S+)/.exec(secrets)?.[1] ?? '' };
+    const tls = { ca: readFileSync(join(deployment.folder, 'certs/ca.crt')) };
+    const options = { endpoints: deployment.endpoints, tls, token: /APP_TOKEN=(\S+)/.exec(secrets)?.[1] ?? '' };
     const client = await until('the members listen', () => joinCluster(options).catch(() => undefined));
     workload = new Workload(client, await load('coordination/index'));
     await workload.fill();

@@ -3,7 +3,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { RaftError } from '@raft/core';
 import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
-import { levelStorage } from '@raft/storage-level';
+import { sqliteStorage } from '@raft/storage-sqlite';
 import { isMember, isObject, type MemberConfig } from './members.js';
 import { messageOf } from './report.js';
 
@@ -108,9 +108,9 @@ async function requireOurs(path: string, format: string): Promise<void> {
   );
 }
 
-/** Uses a storage's file lock, which the system releases however this process exits. */
+/** Uses a storage's file lock, which the system releases however this process exits. LevelDB needs a file system with permissions. */
 async function lock(path: string): Promise<() => Promise<void>> {
-  const storage = levelStorage({ path: join(path, `${lockName}.d`) });
+  const storage = sqliteStorage({ path: join(path, `${lockName}.store`, 'lock.db'), workerThread: 'never' });
   try {
     await storage.open();
   } catch (error) {
