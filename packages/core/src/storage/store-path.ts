@@ -19,7 +19,9 @@ export function storePath(path: string, option: string, configFiles: readonly st
   // Not quoted, because it may have a password.
   if (/^[a-z][a-z\d+.-]+:\/\//i.test(path)) throw rejection(`${option} is a URL. Give a path on a local disk`);
   const [, program] = process.argv;
-  const homes = [...[program ?? [], configFiles].flat().flatMap(foldersAround), ...stateDirectories()];
+  // Under pm2, the program is pm2's own wrapper.
+  const files = [program ?? [], process.env.pm_exec_path || [], configFiles].flat();
+  const homes = [...files.flatMap(foldersAround), ...stateDirectories()];
   const problem = `${option} is the relative path '${path}', and ${absolute} has no store, so the node would start empty`;
   const used = homes.find((home) => hasStore(resolve(home, path)));
   if (used !== undefined) {
@@ -37,8 +39,10 @@ const rejection = (problem: string): RaftError =>
 
 /** The folder of a file, and those above it as far as its project reaches. The root is where service managers start. */
 function foldersAround(file: string): string[] {
+  // `node .` names the folder itself.
+  const isFolder = attempt(() => statSync(file).isDirectory());
   // A deploy may link the file, its folder, or both.
-  return [dirname(real(file)), real(dirname(file))].flatMap((own) => {
+  return (isFolder ? [real(file)] : [dirname(real(file)), real(dirname(file))]).flatMap((own) => {
     const folders = [own];
     for (let folder = own; !exists(join(folder, 'package.json'));) {
       folder = dirname(folder);

@@ -69,6 +69,29 @@ it('a new store may be created through a link to the program, and in the state d
   expect(await run(state, [program], { STATE_DIRECTORY: state })).toBe('opened');
 }, 60_000);
 
+it.each([
+  ['by its folder', (own: string) => [[own], {}] as const],
+  [
+    'by a wrapper, as under pm2',
+    (own: string) => {
+      const wrapper = folderWith({ 'package.json': '{}', 'wrapper.cjs': 'import(process.env.pm_exec_path);' });
+      return [[join(wrapper, 'wrapper.cjs')], { pm_exec_path: join(own, 'index.js') }] as const;
+    },
+  ],
+])(
+  'a program that is started %s creates its store in its own folder, and is sent back there',
+  async (_, starting) => {
+    const parent = folderWith({ 'app/index.js': opening('sqlite') });
+    const own = join(parent, 'app');
+    const [words, env] = starting(own);
+    expect(await run(own, [...words], env)).toBe('opened');
+    for (const cwd of [parent, folderWith({ 'package.json': '{}' })]) {
+      expect(await run(cwd, [...words], env)).toContain(`start in ${own}, or give an absolute path`);
+    }
+  },
+  60_000,
+);
+
 it('a URL is not taken for a relative path, nor quoted', async () => {
   const own = folderWith({ 'open.mjs': opening('sqlite') });
   const output = await run(own, ['open.mjs', 'postgres://raft:hunter2@db/raft']);
