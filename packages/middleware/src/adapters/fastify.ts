@@ -23,8 +23,9 @@ interface Reply {
 export function toFastify(middleware: Middleware): (request: Incoming, reply: Reply) => Promise<void> {
   return async ({ raw, ips, host, protocol }, reply) => {
     const request = requestOf(raw, reply.raw);
+    const ownHost = raw.headers.host ?? raw.headers[':authority'] ?? '';
     // Fastify does not say whom it trusts, but it shows whether it has believed anything.
-    if (ips && host === raw.headers.host && request.url.startsWith(`${protocol}:`)) distrustSender(request);
+    if (ips && host === ownHost && request.url.startsWith(`${protocol}:`)) distrustSender(request);
     const result = await middleware(request, contextOf(reply.raw));
     if (result === undefined) return;
     // Fastify keeps the headers of earlier hooks, such as those for CORS, apart from Node's response. The leader has run
