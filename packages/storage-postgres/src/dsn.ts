@@ -96,9 +96,12 @@ function withTlsDefaults(dsn: string, hasOption: boolean): string {
     mode === undefined ? isLocal && !files.some((name) => given.get(name)) : ['disable', '0'].includes(mode);
   if (isPlain && !hasOption) return dsn;
   const added = mode === undefined ? ['sslmode=verify-full'] : [];
+  // With a file in the DSN, the driver takes this mode from `sslmode` alone.
+  if (mode === 'no-verify' && !given.has('sslmode')) added.push('sslmode=no-verify');
   for (const name of files) {
     const file = process.env[variableOf(name)];
-    if (file && !given.has(name)) added.push(`${name}=${encodeURIComponent(file)}`);
+    // To libpq, `system` means the public authorities, which the driver trusts by default.
+    if (file && file !== 'system' && !given.has(name)) added.push(`${name}=${encodeURIComponent(file)}`);
   }
   return added.length === 0 ? dsn : `${dsn}${dsn.includes('?') ? '&' : '?'}${added.join('&')}`;
 }

@@ -37,7 +37,10 @@ const rules: Readonly<Record<string, Rule>> = {
   sslmode: oneOf('verify-full', 'verify-ca', 'require', 'prefer', 'no-verify', 'disable'),
   ssl: (value) =>
     ['true', '1', '0', 'no-verify'].includes(value) ? undefined : 'must be true, 1 or 0; or use sslmode',
-  sslrootcert: used,
+  sslrootcert: (value) =>
+    value === 'system'
+      ? 'must name a file: for a public CA, remove it, and use sslmode=verify-full. Node trusts the CAs of the system with --use-system-ca'
+      : undefined,
   sslcert: used,
   sslkey: used,
   sslnegotiation: oneOf('postgres', 'direct'),

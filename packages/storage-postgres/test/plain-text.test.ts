@@ -73,3 +73,25 @@ it('beyond loopback, the certificate must be trusted and name the host', async (
   expect((await logIn(dsnAt, await serving('db.example'))).login).toBe('none');
   expect((await logIn(dsnAt, await serving(exposed))).login).toBe('tls');
 });
+
+it('PGSSLROOTCERT=system names no file, and trusts no private CA', async () => {
+  const credentials = await issueCertificate({ authority: await createAuthority(), nodeId: 'db', hosts: [exposed] });
+  vi.stubEnv('PGSSLROOTCERT', 'system');
+  expect(await logIn((port) => `postgres://raft:secret@${exposed}:${port}/raft`, credentials)).toEqual({
+    login: 'none',
+    message: expect.stringContaining('self-signed certificate'),
+  });
+});
+
+it.each([
+  ['', 'no-verify'],
+  ['?ssl=no-verify', ''],
+])('a DSN%s with PGSSLMODE=%s skips the verification also beside the file of a variable', async (query, mode) => {
+  const credentials = await issueCertificate({ authority: await createAuthority(), nodeId: 'db', hosts: [exposed] });
+  const file = join(newFolder(), 'other-ca.pem');
+  writeFileSync(file, (await createAuthority()).cert);
+  vi.stubEnv('PGSSLROOTCERT', file);
+  vi.stubEnv('PGSSLMODE', mode);
+  const { login } = await logIn((port) => `postgres://raft:secret@${exposed}:${port}/raft${query}`, credentials);
+  expect(login).toBe('tls');
+});
