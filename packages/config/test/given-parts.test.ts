@@ -2,7 +2,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createNode, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import { tlsFiles } from '@raft/security';
+import { encryptedStorage, tlsFiles } from '@raft/security';
 import { grpcTransport } from '@raft/transport-grpc';
 import { tcpTransport } from '@raft/transport-tcp';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -252,4 +252,14 @@ describe.each([
     const { storage } = await createStorage([base, { storage: settings.storage }], { env: {} });
     expect(await logOfStart(settings, storage)).not.toMatch(/#operations|storage\.path/);
   });
+});
+
+it('scheduled backups need a key beside an encrypted storage that is given in code', async () => {
+  const key = Buffer.from(crypto.getRandomValues(new Uint8Array(32))).toString('base64');
+  const encrypted = () => ({ storage: encryptedStorage(memoryStorage(), { key }) });
+  const directory = newFolder();
+  expect(await refusedOf({ backup: { directory } }, encrypted())).toEqual(['backup.encryption_key']);
+  expect(await refusedOf({ backup: { directory, encryption_key: key } }, encrypted())).toEqual([]);
+  expect(await refusedOf({}, encrypted())).toEqual([]);
+  expect(await refusedOf({ backup: { directory } })).toEqual([]);
 });
