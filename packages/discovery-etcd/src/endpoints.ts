@@ -18,7 +18,8 @@ function listProblem(endpoints: readonly string[]): string | undefined {
 }
 
 function endpointProblem(endpoint: string): string | undefined {
-  if (/^unix:\/\/\/./.test(endpoint)) return undefined;
+  // In `unix://NAME`, gRPC would take the name for a host.
+  if (/^unix:(\/|\/\/\/)?[^/]/.test(endpoint)) return undefined;
   const problem = serverUrlProblem(endpoint.includes('://') ? endpoint : `http://${endpoint}`);
   if (problem !== undefined) return `an endpoint ${problem}`;
   // Without a port, gRPC dials 443 whatever the scheme.

@@ -1,7 +1,7 @@
 import type { LoggerLike } from '@raft/core';
 
 export interface EtcdDiscoveryOptions {
-  /** Each is a host and a port, or `unix:///PATH`. With `https://` the connection is encrypted. Default `http://127.0.0.1:2379`. */
+  /** Each is a host and a port, or `unix:PATH`. With `https://` the connection is encrypted. Default `http://127.0.0.1:2379`. */
   readonly endpoints?: readonly string[];
   /** The key prefix of the registrations; one per cluster. Required unless the node has a `clusterId`. Default `/raft/default/`. */
   readonly prefix?: string;

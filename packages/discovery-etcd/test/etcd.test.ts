@@ -77,7 +77,7 @@ it.skipIf(process.platform === 'win32')(
     });
     await once(relay.listen(path), 'listening');
     onTestFinished(() => void relay.close());
-    for (const endpoint of [`${fake.url.toUpperCase()}/`, `unix://${path}`]) {
+    for (const endpoint of [`${fake.url.toUpperCase()}/`, `unix://${path}`, `unix:${path}`]) {
       const discovery = etcdDiscovery({ endpoints: [endpoint] });
       await discovery.start();
       expect(await discovery.getNodes()).toMatchObject([{ id: 'a' }]);
