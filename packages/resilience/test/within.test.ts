@@ -34,6 +34,26 @@ describe('work with a deadline', () => {
     expect(await answer).toBe('late');
   });
 
+  it('sets no timer for a timeout above that limit, which would fire too early', () => {
+    void within(forever, { timeoutMs: 30 * 86_400_000 });
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('keeps a result that came before the abort, in the same tick', async () => {
+    const controller = new AbortController();
+    const work = Promise.withResolvers<number>();
+    const answer = within(() => work.promise, { signal: controller.signal });
+    work.resolve(7);
+    controller.abort();
+    expect(await answer).toBe(7);
+  });
+
+  it('keeps a result that came before the timeout, if fake time passes both at once', async () => {
+    const answer = within(() => new Promise((resolve) => setTimeout(resolve, 50, 7)), { timeoutMs: 100 });
+    vi.advanceTimersByTime(1_000);
+    expect(await answer).toBe(7);
+  });
+
   it('rejects when the work throws synchronously', async () => {
     await expect(
       within(() => {

@@ -5,6 +5,7 @@ import type { Clock } from '../contracts/clock.js';
 import { TimeoutError } from '../contracts/errors.js';
 import { toNumber } from '../errors/invalid-argument.js';
 import { plainTimers } from './pause.js';
+import { longestDelayMs } from './system-clock.js';
 
 interface Limits {
   readonly signal?: AbortSignal | undefined;
@@ -15,29 +16,32 @@ interface Limits {
 
 /**
  * Runs `work`, and rejects with `late()` at the timeout or with the reason of the caller's signal, even if `work` never
- * settles. `onAbandoned` gets that reason at once.
+ * settles. `onAbandoned` gets that reason at once. Work that has settled before keeps its result.
  */
-export function withDeadline<T>(
+export async function withDeadline<T>(
   work: () => T | Promise<T>,
   { signal, timeoutMs = Number.POSITIVE_INFINITY, clock = plainTimers }: Limits,
   late: () => unknown,
   onAbandoned?: (reason: unknown) => void,
 ): Promise<T> {
-  return new Promise<T>((resolve, reject) => {
-    if (signal?.aborted === true) throw signal.reason;
-    const release = (): void => {
-      timer?.cancel();
-      stopListening();
-    };
-    const abandon = (reason: unknown): void => {
-      release();
-      reject(reason);
-      onAbandoned?.(reason);
-    };
-    const stopListening = onAbort(signal, abandon);
-    const timer = timeoutMs < Number.POSITIVE_INFINITY ? clock.setTimer(() => abandon(late()), timeoutMs) : undefined;
-    Promise.try(work).finally(release).then(resolve, reject);
-  });
+  if (signal?.aborted === true) throw signal.reason;
+  const abandoned = Promise.withResolvers<never>();
+  // `work` may abort the signal and then throw, so that the race never begins.
+  abandoned.promise.catch(() => {});
+  const abandon = (reason: unknown): void => {
+    abandoned.reject(reason);
+    onAbandoned?.(reason);
+  };
+  const stopListening = onAbort(signal, abandon);
+  // `setTimeout` cannot wait for more than 24 days, so with it a longer timeout counts as none.
+  const longestMs = clock === plainTimers ? longestDelayMs : Number.MAX_VALUE;
+  const timer = timeoutMs <= longestMs ? clock.setTimer(() => abandon(late()), timeoutMs) : undefined;
+  try {
+    return await Promise.race([work(), abandoned.promise]);
+  } finally {
+    timer?.cancel();
+    stopListening();
+  }
 }
 
 /** Like `withDeadline`. `work` gets a signal of its own, which aborts at the same time, so that its listeners do not outlive the call. */
