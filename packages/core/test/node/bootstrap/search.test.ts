@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import { type Line, recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
 import { isOwn } from '../../../src/discovery/own-registration.js';
-import { type Discovery, MemoryRegistry, memoryDiscovery, memoryTransport } from '../../../src/index.js';
+import {
+  type Discovery,
+  MemoryRegistry,
+  memoryDiscovery,
+  memoryTransport,
+  type Transport,
+} from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
 
@@ -70,23 +76,37 @@ it('if a registry only guesses node ids, the cluster forms with the ids that the
   for (const id of ids) expect(cluster.node(id).why()).not.toContain('guess');
 });
 
-it('also learns those ids from a transport that gives no cause, and names the node in its reason', async () => {
+/** A transport that gives only a reason for a loss. */
+function withoutCause(cluster: TestCluster, id: string, reword = (reason: string) => reason): Transport {
+  const { address: host, port } = addressOf(id);
+  const inner = memoryTransport({ network: cluster.network, host, port });
+  return {
+    ...inner,
+    start: (context) =>
+      inner.start({ ...context, onUnreachable: (peer, reason) => context.onUnreachable(peer, reword(reason)) }),
+  };
+}
+
+it.each([
+  ['the contract', (reason: string) => reason.replace(/address: (\w+)/, ': $1 is at this address')],
+  ['the memory transport', undefined],
+])('also learns those ids from a transport that gives no cause, by the words of %s', async (_, reword) => {
   await using cluster = new TestCluster([], { bootstrapExpect: 3 });
   const registry = new MemoryRegistry();
   const ids = ['a', 'b', 'c'];
   for (const id of ids) registry.put({ ...addressOf(id), id: `0-guess-${id}`, isIdGuessed: true });
   for (const id of ids) {
-    const { address: host, port } = addressOf(id);
-    const inner = memoryTransport({ network: cluster.network, host, port });
-    const start = (context) =>
-      inner.start({
-        ...context,
-        onUnreachable: (peer, reason, cause) =>
-          context.onUnreachable(peer, cause?.otherNodeId ? `no: ${cause.otherNodeId} is at this address` : reason),
-      });
-    await cluster.start(id, { discovery: readOnly(registry), transport: { ...inner, start } });
+    await cluster.start(id, { discovery: readOnly(registry), transport: withoutCause(cluster, id, reword) });
   }
   await cluster.leader();
   await after(2_000);
   expect(membersOn(cluster, 'a')).toMatchObject(ids.map(addressOf));
+});
+
+it('warns of a peer with another cluster id, also if the transport gives no cause', async () => {
+  await using cluster = new TestCluster(['a', 'b']);
+  await cluster.start('a', { transport: withoutCause(cluster, 'a') });
+  await cluster.start('b', { clusterId: 'other' });
+  await after(2_000);
+  expect(cluster.node('a').why()).toContain('peer b belongs to another cluster, with a different cluster id');
 });
