@@ -20,9 +20,9 @@ describe('a member that has the secret, but is too old to encrypt with it', () =
   });
 
   it.each([
-    ['its release', {}, steps],
-    ['that TLS is blocked, if it claims to be new', { release: 14 }, /only plain connections reach it/],
-  ])('gets neither a proof nor a message, and the dialler reports %s', async (_, change, reason) => {
+    ['its release', {}, steps, /stop all members and clients, upgrade them/],
+    ['that TLS is blocked, if it claims to be new', { release: 14 }, /only plain connections reach it/, undefined],
+  ])('gets neither a proof nor a message, and the dialler reports %s', async (_, change, reason, nextStep) => {
     const { node } = await startNode({ clusterSecret: secret });
     const listener = await startListener();
     node.transport.addPeer({ id: 'raw', ...listener.address });
@@ -35,6 +35,8 @@ describe('a member that has the secret, but is too old to encrypt with it', () =
     raw.say(FrameKind.handshakeReply, answer);
     raw.say(FrameKind.proof, proofOf(secret, 'acceptor', first.payload, answer));
     expect((await node.losesContact('raw')).reason).toMatch(reason);
+    // Without a problem, why() would advise a disaster recovery.
+    if (nextStep) expect(node.transport.stats().peers[0].addressProblem?.nextStep).toMatch(nextStep);
     expect(raw.frames).toHaveLength(1);
   });
 });

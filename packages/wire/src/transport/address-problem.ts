@@ -40,6 +40,11 @@ export function handshakeProblem(id: string, reason: RaftError, wasBrokenOff: bo
     const message = `authentication with ${id} fails, so the cluster secrets may differ, or a certificate may be wrong`;
     return { message, nextStep: sameSettings };
   }
+  if (reason.code === 'RAFT_UNSUPPORTED_VERSION') {
+    const steps = 'back up, stop all members and clients, upgrade them, and start them';
+    const nextStep = `${steps}: see docs/guides/upgrading.md#from-an-older-release`;
+    return { message: `${id} runs a release that cannot work with this one`, nextStep };
+  }
   if (reason.details.isBrokenOff !== true || !wasBrokenOff) return undefined;
   const message = `${id} breaks off the handshake, so it may have another transport or other TLS settings, or be down behind a proxy`;
   return { message, nextStep: sameSettings };

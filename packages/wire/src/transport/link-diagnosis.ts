@@ -73,7 +73,9 @@ export class LinkDiagnosis {
       return;
     }
     const problem = mismatch ?? (hasEverConnected ? undefined : familyProblem(peer.address, this.environment));
-    const message = reason.message + (problem === undefined ? '' : `; ${problem.message}: ${problem.nextStep}`);
+    // The rejection of a release has the upgrade steps already.
+    const isExplained = problem === undefined || reason.code === 'RAFT_UNSUPPORTED_VERSION';
+    const message = reason.message + (isExplained ? '' : `; ${problem.message}: ${problem.nextStep}`);
     // A handshake that is broken off ends in a close or a reset at random, so the difference is not worth a new warning.
     const failure = mismatch !== undefined && reason.details.isBrokenOff === true ? mismatch.message : reason.message;
     const isNews = failure !== this.#lastFailure && reason.details.retryAfterMs === undefined;
