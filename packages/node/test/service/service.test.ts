@@ -15,7 +15,7 @@ const leftOut = {
   'the raft command does this for operators': 'compact memberReport',
   'the version of a state machine guards its commands': 'requireFeatureLevel',
   'only servers and libraries call it': `holdings applyFrame jobFigures access watchCertificate countFailedCalls
-    maxCommandBytes defaultTimeoutsMs`,
+    maxCommandBytes defaultTimeoutsMs isEncrypted`,
   'not public': `constructor failStart interceptsApply readFrom compactStorage deadlineOf change callLeader
     indexCall machineCode machineInsight confirmState hurry checkHealthSoon changeOptions tellOfConfig
     listen listenerCount stayMember`,
