@@ -52,7 +52,7 @@ describe('a change of password', () => {
     return { ...member, root, change };
   }
 
-  it('leaves etcd3 its open watch and its lease until the user is deleted, and allows nothing new', async () => {
+  it('ends the open watch of etcd3, leaves it its lease until the user is deleted, and allows nothing new', async () => {
     const { url, kv, root, change } = await withAuth();
     const client = new Etcd3({ hosts: url, auth: { username: 'app', password: 'app' } });
     onTestFinished(() => client.close());
@@ -65,19 +65,21 @@ describe('a change of password', () => {
     };
     await renew();
 
-    await change();
-    const [[pair]] = await Promise.all([once(watcher, 'put'), kv.set('app/config', 1)]);
-    expect(String(pair.value)).toBe('1');
+    const seen = vi.fn();
+    watcher.on('put', seen);
+    const [[error]] = await Promise.all([once(watcher, 'error'), change()]);
+    expect(error.message).toContain('invalid auth token');
+    await kv.set('app/config', 1);
     expect(await renew()).toBe('600');
     await expect(client.watch().key('app/other').create()).rejects.toThrow('invalid auth token');
     await expect(client.get('app/config').string()).rejects.toThrow('authentication failed');
 
-    const [[error]] = await Promise.all([once(watcher, 'error'), post(url, 'auth/user/delete', { name: 'app' }, root)]);
-    expect(error.message).toContain('permission denied');
+    await post(url, 'auth/user/delete', { name: 'app' }, root);
     await expect(renew()).rejects.toThrow('permission denied');
+    expect(seen).not.toHaveBeenCalled();
   });
 
-  it('ends neither a waiting candidate nor an observer', async () => {
+  it('ends an observer, but not a waiting candidate', async () => {
     const { url, kv, root, change } = await withAuth();
     const app = await loggedIn(url, 'app');
     const name = bytes('app/chair');
@@ -89,7 +91,9 @@ describe('a change of password', () => {
     await change();
     await post(url, 'election/resign', { leader }, root);
     expect((await waiting).status).toBe(200);
-    expect(decoded((await observer.messages(2))[1].result.kv.value)).toBe('next');
+    expect((await observer.messages(2))[1]).toMatchObject({
+      error: { message: expect.stringContaining('auth token') },
+    });
   });
 });
 

@@ -20,7 +20,9 @@ function lasting(message: Message): unknown[] {
   const { id, address, port } = first.service?.leaderNode ?? {};
   const service = first.service && { service: { ...first.service, leaderNode: { id, address, port } } };
   const varying = { release: expect.any(Number), clusterUuid: expect.any(String), urls: expect.any(Array) };
-  return [type, { ...first, ...service, ...varying }];
+  // No client of 0.14.0 reads this field.
+  const { keepsOrder: _, ...fields } = first;
+  return [type, { ...fields, ...service, ...varying }];
 }
 
 describe.each(releasesWith('client-frames.json'))('the client protocol of release %s', (release) => {

@@ -14,6 +14,7 @@ function folderWith(program: string): string {
   const folder = mkdtempSync(join(root, 'tooling/.cache/testing-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'service.test.mjs'), program);
+  writeFileSync(join(folder, 'package.json'), '{}');
   writeFileSync(join(folder, 'vitest.config.mjs'), 'export default {};');
   return folder;
 }

@@ -113,6 +113,7 @@ it.each([
   async (poison, options, restarts) => {
     await using fleet = await fleetOf(1, 10);
     const { jobs } = fleet;
+    await jobs.setOrdering({ skipDeadLetters: true });
     await jobs.pushMany(
       times(8, () => ({ ms: options.attempts ? 10 * min : 50 * s })),
       options,
