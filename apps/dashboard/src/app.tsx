@@ -67,7 +67,7 @@ export function App(): VNode {
   };
   const use = (token: string | null): void => {
     setToken(token);
-    // Ends the requests of the pages, which would be rejected without a token.
+    // Ends the polling of the pages, which would be rejected without a token.
     if (token === null) setAccess(undefined);
     identify();
   };

@@ -10,7 +10,10 @@ let scout: Promise<unknown> | undefined;
 export const currentToken = (): string | null => sessionStorage.getItem(tokenKey);
 export const hasToken = (): boolean => currentToken() !== null;
 
+/** Ends the requests of the previous token. One that still waits would be sent with the new token, or with none. */
 export function setToken(token: string | null): void {
+  validity.signal.onabort = null;
+  validity.abort(new Error('the token has changed'));
   validity = new AbortController();
   if (token === null) sessionStorage.removeItem(tokenKey);
   else sessionStorage.setItem(tokenKey, token);
