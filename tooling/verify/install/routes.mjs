@@ -148,7 +148,7 @@ export async function gitUrl({ site, manager }, name = `git-${manager}`) {
   const project = new Project(site, name);
   project.scope = 'raft';
   // First: a later installation might build the repository again.
-  await project.run(`${add(manager)} ${others}`);
+  await project.run(`${add(manager)}${manager === 'pnpm' ? ' --allow-build=protobufjs' : ''} ${others}`);
   await project.run(printedLines(`git ${manager}`).replaceAll('/path/to/repo', site.repository));
   await checkEverything(project, manager);
 }
