@@ -87,6 +87,8 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
 
   it('says how many jobs wait behind a dead letter, until that is retried', async () => {
     const orders = queue(kv, 'orders');
+    // A new cluster gets these rules once its leader has heard from all members.
+    await expect.poll(() => nodes[0].clusterInfo().applicationVersion, { timeout: 45_000 }).toBeGreaterThanOrEqual(10);
     await orders.pushMany(['created', 'paid', 'shipped'], { group: 'order-1', attempts: 1, each: (id) => ({ id }) });
     await (await orders.take()).nack({ error: '503 Service Unavailable' });
     await open('');
