@@ -29,7 +29,11 @@ describe('the options', () => {
     expect(() => adminServer(newNode(), { [name]: value })).toThrow(invalid(name));
   });
 
-  it.each([1, 1.5, 2 ** 31 - 1, '5000', null])('can have timeouts of %j ms', (ms) => {
+  it.each(['5000', null, {}])('cannot have a timeout of %j', (ms) => {
+    expect(() => adminServer(newNode(), { headersTimeoutMs: ms })).toThrow(invalid('headersTimeoutMs'));
+  });
+
+  it.each([1, 1.5, 2 ** 31 - 1])('can have timeouts of %d ms', (ms) => {
     expect(() => adminServer(newNode(), { headersTimeoutMs: ms, requestTimeoutMs: ms })).not.toThrow();
   });
 });

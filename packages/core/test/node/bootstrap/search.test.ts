@@ -110,3 +110,21 @@ it('warns of a peer with another cluster id, also if the transport gives no caus
   await after(2_000);
   expect(cluster.node('a').why()).toContain('peer b belongs to another cluster, with a different cluster id');
 });
+
+it.each([null, 1.5, { otherNodeId: null }, { otherNodeId: {} }])(
+  'a loss with the cause %j changes no id',
+  async (cause) => {
+    await using cluster = new TestCluster([], { bootstrapExpect: 2 });
+    const registry = new MemoryRegistry();
+    registry.put({ ...addressOf('b'), id: 'guess', isIdGuessed: true });
+    const { address: host, port } = addressOf('a');
+    const inner = memoryTransport({ network: cluster.network, host, port });
+    const dialled = new Set();
+    const send = (to, message) => dialled.add(to) && inner.send(to, message);
+    const start = (context) =>
+      inner.start({ ...context, onUnreachable: (peer, reason) => context.onUnreachable(peer, reason, cause) });
+    await cluster.start('a', { discovery: readOnly(registry), transport: { ...inner, start, send } });
+    await after(5_000);
+    expect([cluster.node('a').state, [...dialled]]).toEqual(['running', ['guess']]);
+  },
+);
