@@ -30,12 +30,17 @@ const nameIt = `give etcdDiscovery a prefix. A cluster that has run without one 
 const removal = 'a key in etcd expires with its lease, or at once with `etcdctl del`';
 const advice = 'check that the other nodes are running, and use the same prefix and etcd cluster';
 
+type ClusterRecord = NonNullable<RegistryBackend['bootstrapRecord']>;
+
 class EtcdBackend implements RegistryBackend {
+  readonly bootstrapRecord: ClusterRecord;
   readonly #connection: Connection;
   readonly #registrar: EtcdRegistrar;
   readonly #keeper: RegistrationKeeper;
   readonly #prefix: string;
   readonly #options: EtcdDiscoveryOptions;
+  /** The bootstrap record that this member has written, and writes again if etcd loses it. */
+  #recorded: { readonly key: string; readonly uuid: string } | undefined;
 
   constructor(endpoints: readonly string[], options: EtcdDiscoveryOptions) {
     const ttlSeconds = Math.max(1, Math.round((options.ttlMs ?? 60_000) / 1_000));
@@ -48,6 +53,7 @@ class EtcdBackend implements RegistryBackend {
       ttlMs: ttlSeconds * 1_000,
       logger: options.logger,
     });
+    this.bootstrapRecord = this.#recordOf('default');
   }
 
   put(self: DiscoveredNode, signal: AbortSignal): Promise<void> {
@@ -76,6 +82,11 @@ class EtcdBackend implements RegistryBackend {
     });
     const { self } = this.#keeper;
     if (self !== undefined && !kvs.some((entry) => this.#registrar.isOwn(self, entry))) await this.#keeper.check();
+    const recorded = this.#recorded;
+    if (recorded !== undefined && !kvs.some(({ key }) => key.toString() === recorded.key)) {
+      // The next view repeats a write that fails.
+      await this.#record(recorded.key, recorded.uuid).catch(() => {});
+    }
     return { nodes, position: header.revision, advice };
   }
 
@@ -83,6 +94,22 @@ class EtcdBackend implements RegistryBackend {
     this.#keeper.close();
     this.#registrar.close();
     this.#connection.close();
+  }
+
+  #recordOf(clusterId: string): ClusterRecord {
+    // The key lies within the prefix, so that it needs no other permission. No node id has an `@`.
+    const key = `${this.#prefix}@${clusterId}`;
+    return {
+      name: `the key ${key} in etcd`,
+      read: () => this.#connection.call((client) => client.get(key).string()),
+      write: (uuid) => this.#record(key, uuid),
+      of: (other) => this.#recordOf(other),
+    };
+  }
+
+  async #record(key: string, uuid: string): Promise<void> {
+    await this.#connection.call((client) => client.put(key).value(uuid).exec());
+    this.#recorded = { key, uuid };
   }
 
   /** Waits for a change after `revision`, or for the next refresh. A failed watch counts as a change. */

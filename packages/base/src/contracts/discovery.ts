@@ -46,6 +46,8 @@ export interface BootstrapRecord {
   read(): Promise<string | null>;
   /** The record outlives this instance and its registration. The same UUID may be written again. */
   write(clusterUuid: string): Promise<void>;
+  /** For a registry that several clusters can share: the record of one `clusterId`, which the node then uses instead. */
+  of?(clusterId: string): BootstrapRecord;
 }
 
 export type DiscoveryChange =

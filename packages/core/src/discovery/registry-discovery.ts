@@ -37,11 +37,14 @@ export interface RegistryBackend {
   /** Releases connections and timers. */
   close(): Promise<void>;
   /** See `BootstrapRecord`. */
-  readonly bootstrapRecord?: {
-    readonly name: string;
-    read(signal: AbortSignal): Promise<string | null>;
-    write(clusterUuid: string, signal: AbortSignal): Promise<void>;
-  };
+  readonly bootstrapRecord?: BackendRecord;
+}
+
+interface BackendRecord {
+  readonly name: string;
+  read(signal: AbortSignal): Promise<string | null>;
+  write(clusterUuid: string, signal: AbortSignal): Promise<void>;
+  readonly of?: (clusterId: string) => BackendRecord;
 }
 
 /** How `registryDiscovery` names the registry and times its calls. */
@@ -96,12 +99,16 @@ class RegistryDiscovery implements Discovery {
     this.namingAdvice = options.namingAdvice;
     const { timeoutMs = 10_000, refreshIntervalMs = 30_000 } = options;
     this.#options = { ...options, timeoutMs, refreshIntervalMs };
-    const { bootstrapRecord: record } = backend;
-    if (record === undefined) return;
-    this.bootstrapRecord = {
-      name: record.name,
+    if (backend.bootstrapRecord !== undefined) this.bootstrapRecord = this.#timed(backend.bootstrapRecord);
+  }
+
+  #timed(record: BackendRecord): BootstrapRecord {
+    const { name, of } = record;
+    return {
+      name,
       read: () => this.#call((signal) => record.read(signal)),
       write: (clusterUuid) => this.#call((signal) => record.write(clusterUuid, signal)),
+      ...(of !== undefined && { of: (clusterId) => this.#timed(of.call(record, clusterId)) }),
     };
   }
 
