@@ -1,7 +1,7 @@
 import type { CallOptions, CallRequest, CallResponse, Sender } from '@raft/base';
 import { LeadershipLostError, RaftError, type RaftErrorJson, StaleTermError, TimeoutError } from '@raft/base';
 import { shown } from '@raft/base/internal';
-import { notLeader } from '../loop/error-factories.js';
+import { notLeader, removedSender } from '../loop/error-factories.js';
 import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import { requestBody } from '../loop/peer-rpc.js';
 import { Call } from '../loop/pending-calls.js';
@@ -152,6 +152,9 @@ export class LeaderRpc {
       return answer('', JSON.stringify(error));
     }
     const { args, timeoutMs, term } = JSON.parse(body) as RequestBody;
+    if (replica.wasRemoved(from.id) && !isOwnRemoval(from.id, method, args)) {
+      return answer('', JSON.stringify(removedSender(from.id)));
+    }
     if (term < replica.term) {
       const error = new StaleTermError({ currentTerm: replica.term, receivedTerm: term });
       return answer('', JSON.stringify(error));
@@ -278,6 +281,11 @@ export class LeaderRpc {
   }
 }
 
+/** A member that leaves repeats its request until it has a response. */
+function isOwnRemoval(sender: string, method: string, args: unknown): boolean {
+  return (method === 'depart' || method === 'removeNode') && Object(args).id === sender;
+}
+
 /**
  * Whether the leader rejected the request because a membership change is in progress. On a retry, that may be the
  * change that the first attempt started.
@@ -299,7 +307,12 @@ function giveUp({ method, mayBeDone }: Attempts, error: unknown): never {
   throw error;
 }
 
-const ofTheLastAttempt: ReadonlySet<string> = new Set(['RAFT_TIMEOUT', 'RAFT_ELECTION_TIMEOUT', 'RAFT_NOT_LEADER']);
+const ofTheLastAttempt: ReadonlySet<string> = new Set([
+  'RAFT_TIMEOUT',
+  'RAFT_ELECTION_TIMEOUT',
+  'RAFT_NOT_LEADER',
+  'RAFT_NODE_REMOVED',
+]);
 
 /** Whether the error describes only the last attempt, and says nothing about earlier ones. */
 function saysNothing(error: unknown): boolean {

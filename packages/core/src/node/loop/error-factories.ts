@@ -56,3 +56,9 @@ export function unreceivable(bytes: number, { member, messageBytes, payloadBytes
     details: { bytes, maxCommandBytes: payloadBytes, member },
   });
 }
+
+/** A leader sends to a removed member until that has the news. Meanwhile the member still forwards its callers' requests. */
+export function removedSender(id: string): RaftError {
+  const message = `node '${id}' was removed from this cluster; nothing happened, use a member`;
+  return new RaftError('RAFT_NODE_REMOVED', message, { details: { nodeId: id }, fatal: false });
+}

@@ -1,5 +1,13 @@
 import { EntryType, type ProposeRequest, RaftError, type Sender } from '@raft/base';
-import { fenced, memoryIsShort, notLeader, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
+import {
+  fenced,
+  memoryIsShort,
+  notLeader,
+  overloaded,
+  removedSender,
+  tooLarge,
+  unreceivable,
+} from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';
 
@@ -11,7 +19,7 @@ export class ForwardedProposals {
     const { driver, transport } = this.parts;
     driver.input(() => {
       const { id } = request;
-      const outcome = this.propose(request);
+      const outcome = this.propose(from, request);
       const answer =
         outcome instanceof RaftError
           ? { term: 0, firstIndex: 0, error: JSON.stringify(outcome) }
@@ -33,12 +41,13 @@ export class ForwardedProposals {
       : memory.admits(bytes, mayBeUrgent);
   }
 
-  private propose({
-    term,
-    commands,
-  }: ProposeRequest): RaftError | { readonly term: number; readonly firstIndex: number } {
+  private propose(
+    from: Sender,
+    { term, commands }: ProposeRequest,
+  ): RaftError | { readonly term: number; readonly firstIndex: number } {
     const { replica, driver, options, capabilities, intake } = this.parts;
     if (replica.leadership === null || !intake.isOpen) return notLeader(replica);
+    if (replica.wasRemoved(from.id)) return removedSender(from.id);
     if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
     const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
     if (!this.hasMemoryFor(commands, bytes)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);
