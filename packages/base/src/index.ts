@@ -160,6 +160,7 @@ export type {
   AddressProblem,
   LocalIdentity,
   LossCause,
+  NodeDescription,
   PeerAddress,
   PeerLimits,
   PeerTransportStats,

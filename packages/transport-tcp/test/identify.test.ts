@@ -11,6 +11,18 @@ it.each([{}, { clusterSecret }])('identify with %j names the node, and neither e
   expect([...a.node.reachability, ...b.node.reachability]).toEqual([]);
 });
 
+it.each([{}, { clusterSecret }])('identify with %j adds the description if both nodes have one', async (options) => {
+  const description = { address: 'b.example', port: 7000, origin: 'f00d@1', zone: 'east' };
+  const [a, b, old] = await Promise.all([
+    startNode(options, { nodeId: 'a', description: { address: 'a.example', port: 1, origin: '', zone: '' } }),
+    startNode(options, { nodeId: 'b', description }),
+    startNode(options, { nodeId: 'old' }),
+  ]);
+  expect(await a.node.transport.identify(b.node.transport.address())).toEqual({ id: 'b', ...description });
+  expect(await a.node.transport.identify(old.node.transport.address())).toBe('old');
+  expect(await old.node.transport.identify(b.node.transport.address())).toBe('b');
+});
+
 it.each([{}, { clusterSecret: 'another secret, as long' }])(
   'identify with %j is rejected by a node with a secret',
   async (options) => {

@@ -28,6 +28,17 @@ export interface LocalIdentity {
   readonly incarnation: string;
 }
 
+/** What a node tells one that asks who is at its address. */
+export interface NodeDescription {
+  /** Where the members dial it. The asker may have come through a load balancer, or by a name that several nodes share. */
+  readonly address: string;
+  readonly port: number;
+  /** The UUID of its cluster; empty if it has none. */
+  readonly origin: string;
+  /** Empty if it has none. */
+  readonly zone: string;
+}
+
 /** What a node passes to its transport at start. The callbacks never throw. */
 export interface TransportContext {
   readonly identity: LocalIdentity;
@@ -38,6 +49,8 @@ export interface TransportContext {
   readonly maxReconnectDelayMs: number;
   /** The largest command that this node accepts, in bytes: stated to peers in every handshake. */
   readonly maxCommandBytes?: number;
+  /** For the answer to another node's `identify`. */
+  describe?(): NodeDescription;
   onMessage(from: Sender, message: Message): void;
   /** A connection to the peer was established after there was none. */
   onReachable(peerId: string): void;
@@ -151,8 +164,14 @@ export interface Transport {
   /**
    * Resolves with the id of the node that listens at an address, which may be this node's own id. It rejects, with a
    * message for the operator, if no node of this cluster answers there in time. Absent: the option `join` is an error.
+   *
+   * If both nodes have `describe`, it should add the other's description, which `join` needs behind a load balancer. If a
+   * name has several addresses, each call should try a random one first.
    */
-  identify?(place: { readonly address: string; readonly port: number }): Promise<string>;
+  identify?(place: {
+    readonly address: string;
+    readonly port: number;
+  }): Promise<string | (NodeDescription & { readonly id: string })>;
   /**
    * True if no other process can reach this transport. Otherwise a node that starts a cluster alone first waits for the
    * dials of members that may still run.

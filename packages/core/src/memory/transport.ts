@@ -7,6 +7,8 @@ import {
   type TransportContext,
 } from '@raft/base';
 
+type Identified = Awaited<ReturnType<NonNullable<Transport['identify']>>>;
+
 interface Port {
   readonly address: string;
   readonly port: number;
@@ -81,13 +83,15 @@ export class MemoryNetwork {
   }
 
   /** @internal */
-  identify({ context }: Port, { address, port }: Pick<Port, 'address' | 'port'>): string {
-    const { identity } = this.ports.get(`${address}:${port}`)?.context ?? {};
+  identify({ context }: Port, { address, port }: Pick<Port, 'address' | 'port'>): Identified {
+    const { identity, describe } = this.ports.get(`${address}:${port}`)?.context ?? {};
     if (identity === undefined || this.isCut(context.identity.nodeId, identity.nodeId)) {
       throw new RaftError('RAFT_CONNECTION_FAILED', 'no node answers at that address');
     }
-    if (identity.clusterId === context.identity.clusterId) return identity.nodeId;
-    throw new RaftError('RAFT_CLUSTER_MISMATCH', `it belongs to another cluster, ${identity.clusterId}`);
+    if (identity.clusterId !== context.identity.clusterId) {
+      throw new RaftError('RAFT_CLUSTER_MISMATCH', `it belongs to another cluster, ${identity.clusterId}`);
+    }
+    return describe && context.describe ? { id: identity.nodeId, ...describe() } : identity.nodeId;
   }
 
   private flush(target: Port): void {

@@ -5,6 +5,7 @@ import {
   type Logger,
   type LossCause,
   type Message,
+  type NodeDescription,
   type Sender,
   silentLogger,
   systemClock,
@@ -35,6 +36,8 @@ export interface TestNodeOptions {
   readonly maxReconnectDelayMs?: number;
   /** Default: no limit is advertised. */
   readonly maxCommandBytes?: number;
+  /** Default: the node has no `describe`. */
+  readonly description?: NodeDescription;
   /** How long `until` waits. Default 30,000. */
   readonly patienceMs?: number;
 }
@@ -62,7 +65,13 @@ export class TestNode {
   }
 
   start(): Promise<void> {
-    const { clock = systemClock, logger = silentLogger, maxReconnectDelayMs = 50, maxCommandBytes } = this.options;
+    const {
+      clock = systemClock,
+      logger = silentLogger,
+      maxReconnectDelayMs = 50,
+      maxCommandBytes,
+      description,
+    } = this.options;
     return this.transport.start({
       identity: this.identity,
       clock,
@@ -70,6 +79,7 @@ export class TestNode {
       logger,
       maxReconnectDelayMs,
       ...(maxCommandBytes !== undefined && { maxCommandBytes }),
+      ...(description !== undefined && { describe: () => description }),
       onMessage: (from, message) => this.record(() => this.received.push({ from, message })),
       onReachable: (peerId) => this.record(() => this.reachability.push({ peerId, reachable: true, reason: '' })),
       onUnreachable: (peerId, reason, cause) =>

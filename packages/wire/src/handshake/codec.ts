@@ -1,3 +1,4 @@
+import type { NodeDescription } from '@raft/base';
 import type { Lane } from '@raft/base/helpers';
 import { raft } from '../../generated/raft.js';
 import { WireEnum } from '../enums.js';
@@ -86,6 +87,7 @@ export function decodeHandshakeReply(bytes: Uint8Array): HandshakeReply {
       limits: limitsFromWire(wire.limits),
       nonce,
       refusal: refusalFromWire(wire.refusal),
+      ...(wire.description && { description: descriptionFromWire(wire.description) }),
     };
   } catch (error) {
     throw malformed('a handshake reply', error);
@@ -102,6 +104,20 @@ function checkIdentity({ features, clusterId, nodeId, incarnation, session }: Id
   requireNodeId(nodeId, 'node id');
   requireText(incarnation, 'incarnation', wireLimits.nameLength);
   requireText(session, 'session', wireLimits.nameLength);
+}
+
+function descriptionFromWire(wire: raft.v1.NodeDescription.$Properties): NodeDescription {
+  const description = {
+    address: wire.address ?? '',
+    port: wire.port ?? 0,
+    origin: wire.origin ?? '',
+    zone: wire.zone ?? '',
+  };
+  requireText(description.address, 'address', wireLimits.addressLength);
+  requireInteger(description.port, 'port', 65_535);
+  requireText(description.origin, 'origin', wireLimits.nameLength);
+  requireText(description.zone, 'zone', wireLimits.nodeIdLength);
+  return description;
 }
 
 function limitsFromWire(wire: raft.v1.Limits.$Properties | null | undefined): Limits {

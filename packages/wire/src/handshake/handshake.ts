@@ -1,3 +1,4 @@
+import type { NodeDescription } from '@raft/base';
 import type { Lane } from '@raft/base/helpers';
 
 /** A node's size limits; 0 means unspecified. */
@@ -59,6 +60,8 @@ export interface HandshakeReply {
   readonly nonce: Uint8Array;
   /** Why the handshake was rejected; null if it was accepted. */
   readonly refusal: Refusal | null;
+  /** Only for `anyNode`, and may be absent. */
+  readonly description?: NodeDescription;
 }
 
 /**

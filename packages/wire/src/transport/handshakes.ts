@@ -1,3 +1,4 @@
+import type { NodeDescription } from '@raft/base';
 import { type Lane, release15 } from '@raft/base/helpers';
 import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
@@ -25,6 +26,7 @@ export interface Agreement {
   readonly nodeId: string;
   /** The peer's session. */
   readonly session: string;
+  readonly description?: NodeDescription | undefined;
 }
 
 /** Builds this node's handshake. */
@@ -67,6 +69,7 @@ export function agreementFrom(reply: HandshakeReply, environment: Environment): 
     maxMessageBytes: theirs === 0 ? own : Math.min(own, theirs),
     nodeId: reply.nodeId,
     session: reply.session,
+    description: reply.description,
   };
 }
 

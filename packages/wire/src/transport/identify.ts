@@ -1,3 +1,4 @@
+import type { Transport } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
 import { RaftError } from '@raft/core';
 import { anyNode } from '../handshake/handshake.js';
@@ -12,7 +13,7 @@ export function identify(
   { address, port }: { readonly address: string; readonly port: number },
   environment: Environment,
   open: Set<() => void>,
-): Promise<string> {
+): ReturnType<NonNullable<Transport['identify']>> {
   return new Promise((resolve, reject) => {
     const end = (): void => {
       open.delete(abort);
@@ -24,9 +25,10 @@ export function identify(
     };
     const ignore = (): void => {};
     const outbound = new Outbound({ id: anyNode, address, port }, { lane: 'control', channel: '' }, environment, {
-      onUp(_, { nodeId }) {
+      onUp(_, { nodeId, description }) {
         end();
-        resolve(nodeId);
+        // A node without `describe` expects only the id.
+        resolve(description && environment.context.describe ? { id: nodeId, ...description } : nodeId);
       },
       onDown(reason) {
         end();

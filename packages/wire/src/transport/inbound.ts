@@ -117,7 +117,10 @@ export class Inbound implements ConnectionEvents {
     const hello = decodeHandshake(payload);
     const key = isNonce(hello.nonce) ? this.environment.secrets.sharedWith(hello) : undefined;
     const handshakeResult = (key === undefined ? this.checkWithoutKey(hello) : undefined) ?? this.events.check(hello);
-    const reply = encodeHandshakeReply(replyWith(handshakeResult, this.environment));
+    const isAsked = handshakeResult.accepted && hello.targetId === anyNode;
+    const description = isAsked ? this.environment.context.describe?.() : undefined;
+    const fields = { ...replyWith(handshakeResult, this.environment), ...(description && { description }) };
+    const reply = encodeHandshakeReply(fields);
     this.write(FrameKind.handshakeReply, reply);
     if (!handshakeResult.accepted) {
       this.refuse(handshakeResult.refusal.message);

@@ -140,7 +140,7 @@ export class MessageTransport implements AdjustableTransport {
     return { address: advertiseAddress ?? loopbackFor(host), port: advertisePort ?? this.boundPort };
   }
 
-  async identify(place: { readonly address: string; readonly port: number }): Promise<string> {
+  async identify(place: { readonly address: string; readonly port: number }): ReturnType<typeof identify> {
     if (this.running === undefined) throw new RaftError('RAFT_NOT_STARTED', 'this transport is not running');
     return identify(place, this.running.environment, this.identifying);
   }

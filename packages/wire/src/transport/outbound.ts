@@ -1,3 +1,4 @@
+import type { LookupFunction } from 'node:net';
 import { hostAndPort, type NamedDial } from '@raft/base/helpers';
 import { type PeerAddress, RaftError, type RaftErrorCode, type RaftErrorOptions, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
@@ -42,6 +43,17 @@ const leastBulkAnswerMs = 1_000;
 /** If a name has several addresses and all fail, Node's error has no message of its own. */
 function messageOf(error: Error): string {
   return error instanceof AggregateError ? error.errors.map(({ message }) => message).join(', ') : error.message;
+}
+
+/** Begins at a random one of a name's addresses. A resolver would put this host's own first, every time. */
+function rotated(lookup: LookupFunction, random: () => number): LookupFunction {
+  return (host, options, done) =>
+    lookup(host, { ...options, all: true }, (error, found) => {
+      if (error !== null || typeof found === 'string') return done(error, found);
+      const first = Math.floor(random() * found.length);
+      if (options.all === true) done(null, [...found.slice(first), ...found.slice(0, first)]);
+      else done(null, found[first]!.address, found[first]!.family);
+    });
 }
 
 /** One connection that this node has dialled. */
@@ -152,7 +164,8 @@ export class Outbound implements DialEvents {
     const { carrier, context } = this.environment;
     this.handshakeTimer?.cancel();
     this.handshakeTimer = context.clock.setTimer(() => this.onHandshakeTimeout(), this.handshakeMs);
-    const connection = carrier.dial(this.peer, this, this.name.lookup, this.attempts.options);
+    const lookup = this.peer.id === anyNode ? rotated(this.name.lookup, context.random) : this.name.lookup;
+    const connection = carrier.dial(this.peer, this, lookup, this.attempts.options);
     connection.maxPayloadBytes = wireLimits.handshakeBytes;
     return connection;
   }

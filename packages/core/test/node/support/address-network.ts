@@ -64,13 +64,13 @@ class Endpoint implements Transport {
     this.dials.delete(id);
   }
 
-  async identify({ address }: { address: string }): Promise<string> {
+  async identify({ address }: { address: string }) {
     const { network, host } = this;
     const isCut = network.isCut(host, address);
     await after(isCut ? timedOutMs : 2 * network.delayMs(host, address));
-    const id = isCut ? undefined : network.listeners.get(address)?.id;
-    if (id === undefined) throw new RaftError('RAFT_CONNECTION_FAILED', isCut ? 'timed out' : 'refused');
-    return id;
+    const other = isCut ? undefined : network.listeners.get(address)?.context;
+    if (other == null) throw new RaftError('RAFT_CONNECTION_FAILED', isCut ? 'timed out' : 'refused');
+    return { id: other.identity.nodeId, ...other.describe!() };
   }
 
   send(to: string, message: Message): void {
