@@ -55,7 +55,7 @@ export const backups = [
   {
     name: 'a backup may begin with any bytes',
     file: 'offline/backup-format.ts',
-    find: '.equals(magic)',
+    find: '.equals(magics.backup)',
     replace: '.length',
     test: 'offline/backup.test.ts',
   },

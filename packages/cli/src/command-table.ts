@@ -37,7 +37,7 @@ const table: Readonly<Record<string, Readonly<Record<string, Load>>>> = {
     user: async () => (await import('./commands/user.js')).addUserCommands,
   },
   'Back up and repair:': {
-    'backup restore recover': async () => (await import('./commands/recovery.js')).addRecoveryCommands,
+    'backup history restore recover': async () => (await import('./commands/recovery.js')).addRecoveryCommands,
     storage: async () => (await import('./commands/storage.js')).addStorageCommands,
     log: async () => (await import('./commands/log.js')).addLogCommands,
   },

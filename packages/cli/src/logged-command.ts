@@ -39,6 +39,12 @@ export function versionsIn(control: Uint8Array): { readonly machineVersions?: un
   return Object.keys(parts).length === 0 ? {} : { machineVersions: parts };
 }
 
+/** The new versions of the application's state machines. An entry with a date changes only that of the map. */
+export function versionChangeIn(control: Uint8Array): unknown {
+  const { kind, version, clock } = Object(decoded(control).value);
+  return versionsIn(control).machineVersions ?? (kind === 'version' && clock === undefined ? version : undefined);
+}
+
 function typeOf(command: unknown): Pick<LoggedCommand, 'commandType'> {
   const type = commandTypeOf(command);
   return type === undefined ? {} : { commandType: type.slice(0, maxTypeLength) };

@@ -12,7 +12,7 @@ const readOnly = [
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
   ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv export', 'kv watch', 'lease ttl', 'lease list'],
   ...['queue events', 'queue schedules', 'queue workers', 'kv sizes', 'wait'],
-  ...['log inspect', 'log verify', 'log dump'],
+  ...['log inspect', 'log verify', 'log dump', 'history'],
   ...['queue list', 'queue show', 'cron list', 'cron show', 'role list', 'user list', 'console'],
 ];
 

@@ -42,7 +42,7 @@ async function backingUp(directory: string, backup: object, security = {}) {
     transport: { type: 'memory' },
   } as const;
   const node = await createNode(
-    { node_id: 'a', cluster_id: 'c', backup: { directory, ...backup }, security, ...parts },
+    { node_id: 'a', cluster_id: 'c', backup: { directory, history_size: 0, ...backup }, security, ...parts },
     {
       env: {},
       logTo: { write },

@@ -21,7 +21,7 @@ function readableByOthers(folder: string): string[] {
 }
 
 it.skipIf(process.platform === 'win32').each(['sqlite', 'level', 'rocksdb', 'lmdb'])(
-  'other users can read neither a store of %s nor its backups, in directories that were open to all',
+  'other users can read neither a store of %s nor its backups and history, in directories that were open to all',
   async (type) => {
     const [dir, directory] = ['data', 'backups'].map((name) => join(newFolder(), name));
     for (const folder of [dir, directory]) {
@@ -35,6 +35,7 @@ it.skipIf(process.platform === 'win32').each(['sqlite', 'level', 'rocksdb', 'lmd
     });
     await member.kv.set('card', 4929);
     await vi.waitUntil(() => readdirSync(directory).some((name) => name.endsWith('.backup')), { timeout: 30_000 });
+    await vi.waitUntil(() => readdirSync(directory).some((name) => name.endsWith('.history')), { timeout: 30_000 });
     expect([dir, directory].flatMap(readableByOthers)).toEqual([]);
   },
 );

@@ -5,4 +5,5 @@
  */
 
 export { readCertificateFile } from './certificates/read-files.js';
+export { encryptHistory } from './encryption/backup.js';
 export { parseEncryptionKey } from './encryption/key.js';

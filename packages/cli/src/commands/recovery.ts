@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
 import { invalidArgument } from '@raft/base/helpers';
-import type { ResolvedConfig } from '@raft/config';
+import type { ConfiguredStorage, ResolvedConfig } from '@raft/config';
 import { forOperators } from '@raft/config/words';
 import { memoryStorage, RaftNode } from '@raft/core';
+import type { EncryptionKey } from '@raft/security';
 import { type Command, Option } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';
@@ -17,10 +17,16 @@ import { markRestored } from '../restore-marker.js';
 import type { Shell } from '../shell.js';
 import { configFlag, configHelp, dirOf, stoppedStorage, storageFor } from '../stopped-member.js';
 import { addBackupCommands } from './backup.js';
+import { addHistoryCommand, indexOrTime, pastIn } from './history.js';
 
 interface WithConfig {
   readonly config?: string;
   readonly id?: string;
+}
+
+interface RestoreFlags extends WithConfig {
+  readonly alone?: boolean;
+  readonly before?: number | Date;
 }
 
 const othersRestore = 'Restore the same backup on its peers, or start them empty, with join or the registry';
@@ -40,12 +46,19 @@ function requireNoOthers({ node_id: id, peers, join, discovery }: ResolvedConfig
   );
 }
 
+function withOwnKey(given: readonly EncryptionKey[], node: ConfiguredStorage | undefined): readonly EncryptionKey[] {
+  const own = node?.config.backup.encryption_key?.reveal();
+  return own === undefined ? given : [...given, own];
+}
+
 /** Commands for backup, restore and disaster recovery. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
   addBackupCommands(program, { io, act });
+  addHistoryCommand(program, { io, act });
   program
     .command('restore')
-    .argument('<file>', '- is standard input')
+    .argument('<file>', '- is standard input; with --before, also backup.directory')
+    .option('--before <index|time>', 'restore from the history, up to just before this entry or time', indexOrTime)
     .option(configFlag, configHelp)
     .addOption(
       new Option(
@@ -57,59 +70,45 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .addOption(backupKeyOption())
     .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
-      act(
-        async (
-          name: string,
-          { config: path, id, alone = false }: WithConfig & { alone?: boolean },
-          command: Command,
-        ) => {
-          const invocation = Invocation.of(command, io);
-          await using input = await regularFile(name, io);
-          const file = input.path;
-          await stat(file);
-          const given = await backupKeysOf(command, io.env);
-          const configured =
-            path === undefined
-              ? await storageFor(
-                  dirOf(invocation),
-                  await RaftNode.verifyBackup(readBackup(file, given, io)),
-                  id,
-                  io.env,
-                )
-              : await storageOf(path, { env: io.env });
-          using _note = noteLeftFiles(configured, io);
-          const { storage, config, reachedAt } = configured;
-          const { node_id: nodeId, cluster_id: clusterId } = config;
-          const own = config.backup.encryption_key?.reveal();
-          const keys = [...given, ...(own === undefined ? [] : [own])];
-          if (alone) requireNoOthers(config);
-          const options = { nodeId, clusterId, alone, ...reachedAt };
-          await checkStoragePlace(configured);
-          if (invocation.options.dryRun) {
-            // Opening a store that does not exist would create it.
-            const isNew = configured.path !== undefined && !existsSync(configured.path);
-            await RaftNode.restore(readBackup(file, keys, io), isNew ? memoryStorage() : storage, {
-              ...options,
-              dryRun: true,
-            });
-          }
-          if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`))) {
-            return ExitCode.healthy;
-          }
-          const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
-          await markRestored(configured, io);
-          const isIdAssumed = path === undefined && id === undefined;
-          const advice = isIdAssumed
-            ? `. Only the id '${nodeId}' can use this directory: for another member, restore into a new one with --id`
-            : '';
-          invocation.print.one(
-            'restore',
-            result,
-            `${nodeId} has the state of entry ${result.index}: start it. ${alone ? othersJoin : othersRestore}${advice}`,
-          );
-          return ExitCode.healthy;
-        },
-      ),
+      act(async (name: string, { config: path, id, alone = false, before }: RestoreFlags, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        await using input = await regularFile(name, io);
+        const given = await backupKeysOf(command, io.env);
+        const named = path === undefined ? undefined : await storageOf(path, { env: io.env });
+        const past = await pastIn(input.path, before, withOwnKey(given, named));
+        const file = past?.path ?? input.path;
+        const verified = async () => past ?? RaftNode.verifyBackup(readBackup(file, given, io));
+        const configured = named ?? (await storageFor(dirOf(invocation), await verified(), id, io.env));
+        using _note = noteLeftFiles(configured, io);
+        const { storage, config, reachedAt } = configured;
+        const { node_id: nodeId, cluster_id: clusterId } = config;
+        const keys = withOwnKey(given, configured);
+        if (alone) requireNoOthers(config);
+        const options = { nodeId, clusterId, alone, before: past && past.index + 1, ...reachedAt };
+        await checkStoragePlace(configured);
+        if (invocation.options.dryRun) {
+          // Opening a store that does not exist would create it.
+          const isNew = configured.path !== undefined && !existsSync(configured.path);
+          await RaftNode.restore(readBackup(file, keys, io), isNew ? memoryStorage() : storage, {
+            ...options,
+            dryRun: true,
+          });
+        }
+        const what = past?.name ?? nameOfInput(name);
+        if (!(await invocation.confirms(`restore ${what} into the storage of ${nodeId}`))) return ExitCode.healthy;
+        const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
+        await markRestored(configured, io);
+        const isIdAssumed = path === undefined && id === undefined;
+        const advice = isIdAssumed
+          ? `. Only the id '${nodeId}' can use this directory: for another member, restore into a new one with --id`
+          : '';
+        invocation.print.one(
+          'restore',
+          result,
+          `${nodeId} has the state of entry ${result.index}: start it${past ? ', with the code that ran then' : ''}. ${alone ? othersJoin : othersRestore}${advice}`,
+        );
+        return ExitCode.healthy;
+      }),
     );
   program
     .command('recover')

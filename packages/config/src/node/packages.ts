@@ -102,7 +102,10 @@ const packages = {
     by: 'etcd_api.enabled: true',
   },
   '@raft/security': {
-    load: () => import('@raft/security').catch(rethrow),
+    load: async () => ({
+      ...(await import('@raft/security').catch(rethrow)),
+      ...(await import('@raft/security/internal').catch(rethrow)),
+    }),
     isNamed: ({ security, backup, etcd_api, admin_api: { enabled, enable_auth, tls } }) =>
       security.enable_tls ||
       security.enable_mtls ||

@@ -24,20 +24,30 @@ function otherClusterFinding(files: readonly string[]): HealthFinding {
   };
 }
 
-/** Without a key, both leave a backup as it is. */
-async function cipherOf({ backup }: ResolvedConfig): Promise<Record<'encrypt' | 'decrypt', Transform>> {
+export type Cipher = Record<'encrypt' | 'encryptHistory' | 'decrypt', Transform>;
+
+/** Without a key, all three leave the bytes as they are. */
+export async function cipherOf({ backup }: ResolvedConfig): Promise<Cipher> {
   const key = backup.encryption_key?.reveal();
-  if (key === undefined) return { encrypt: (plain) => plain, decrypt: (plain) => plain };
-  const { encryptBackup, decryptBackup } = await load('@raft/security');
-  return { encrypt: (plain) => encryptBackup(plain, key), decrypt: (sealed) => decryptBackup(sealed, [key]) };
+  if (key === undefined)
+    return { encrypt: (plain) => plain, encryptHistory: (plain) => plain, decrypt: (plain) => plain };
+  const { encryptBackup, encryptHistory, decryptBackup } = await load('@raft/security');
+  return {
+    encrypt: (plain) => encryptBackup(plain, key),
+    encryptHistory: (plain) => encryptHistory(plain, key),
+    decrypt: (sealed) => decryptBackup(sealed, [key]),
+  };
 }
+
+/** Starts the names of a node's files. No id contains `@` after encoding, so nodes and clusters can share a directory. */
+export const prefixOf = (config: ResolvedConfig): string =>
+  `${encodeURIComponent(config.cluster_id)}@${config.node_id}@`;
 
 /** Writes verified backups. The schedule follows the times in the file names, so a restart does not reset it. */
 export function scheduledBackups(config: ResolvedConfig, logger: Logger): Companion[] {
   const { directory, interval, retain } = config.backup;
   if (directory === undefined) return [];
-  // No id contains `@` after encoding, so nodes and clusters can share a directory.
-  const prefix = `${encodeURIComponent(config.cluster_id)}@${config.node_id}@`;
+  const prefix = prefixOf(config);
   const pathOf = (time: number): string => join(directory, `${prefix}${time}.backup`);
   const stopped = new AbortController();
   let timer: NodeJS.Timeout | undefined;

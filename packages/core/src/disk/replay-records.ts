@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer';
 import type { BatchOp, Storage } from '@raft/base';
 import type { RaftLog } from '../log/raft-log.js';
 import { replayEnd, replayKey } from './keys.js';
-import { rejectedOutcome, succeededOutcome, unpackOutcomes } from './outcome-list.js';
+import { OutcomeList, rejectedOutcome, succeededOutcome, unpackOutcomes } from './outcome-list.js';
 import { decodeRecord, isCorruption, setRecord } from './record.js';
 
 const pageRecords = 1_000;
@@ -35,6 +35,28 @@ interface StoredReplayRecord extends ReplayRecord {
 export function setReplayRecord(record: PackedReplayRecord): BatchOp {
   const stored: StoredReplayRecord = { ...record, calls: record.calls.toString('base64') };
   return setRecord(replayKey(record.index), stored);
+}
+
+/** Stores the part of a record up to the entry `end`, if it has one. Digests describe the state after the whole record. */
+export function setReplayRecordUpTo(
+  end: number,
+  { outcomes, digests, index }: ReplayRecord,
+  termAt: (index: number) => number | undefined,
+): BatchOp[] {
+  const list = new OutcomeList();
+  // A record of 0.14.0 lists its rejections last.
+  for (const [at, outcome] of outcomes.toSorted(([a], [b]) => a - b)) if (at <= end) list.add(at, outcome);
+  const term = termAt(list.lastIndex);
+  if (term === undefined) return [];
+  return [
+    setReplayRecord({ index: list.lastIndex, term, ...list.take(), ...(index <= end && digests && { digests }) }),
+  ];
+}
+
+/** Null if the record is corrupt. */
+export function decodeReplayRecord(value: Uint8Array): ReplayRecord | null {
+  const record = decodeRecord<StoredReplayRecord>(value);
+  return record && unpacked(record);
 }
 
 function unpacked({ calls, packed, ...record }: StoredReplayRecord): ReplayRecord {

@@ -16,6 +16,8 @@ export class RaftLog {
   promised: LogPosition | null = null;
   /** Entries up to here were stored before this start, so committing and applying them is a replay. */
   replayedTo = 0;
+  /** The last entry that the history has read; Infinity if none is written. Later ones are kept, within limits. */
+  archivedTo = Number.POSITIVE_INFINITY;
   private terms: TermIndex;
   private configurations: ConfigurationHistory;
   private clusterTimeOfLast = 0;

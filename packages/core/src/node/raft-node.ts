@@ -51,6 +51,7 @@ import { checkIndex, isConsistency, readSettingsOf } from './reads/read-options.
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
 import { watchState } from './reads/watch.js';
 import type { Runtime } from './runtime/runtime.js';
+import type { HistoryReader } from './snapshots/history-source.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
 import { traceField } from './telemetry/trace-field.js';
@@ -497,6 +498,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       this.lifecycle.throwIfClosed(error);
       throw error;
     }
+  }
+
+  /** @internal See `HistorySource`. */
+  history(reader: HistoryReader): AsyncGenerator<Uint8Array> {
+    return this.lifecycle.running().history.stream(reader);
   }
 
   /** For a call with several steps: returns a function that gives the options with the remaining time. */

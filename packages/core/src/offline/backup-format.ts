@@ -1,5 +1,5 @@
 import { isUint8Array } from 'node:util/types';
-import { crc32 } from 'node:zlib';
+import { constants, crc32, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { RaftError, type SnapshotMetadata } from '@raft/base';
 import { newerFormat } from '@raft/base/internal';
 
@@ -10,12 +10,18 @@ import { newerFormat } from '@raft/base/internal';
  *              the first holds the header as JSON, the others the snapshot's stream
  *    the last  length 0, and the CRC-32 of the whole snapshot: without it the backup is not complete
  * A backup from etcd's protocol goes on as etcd's clients require: zeros up to a multiple of 512 bytes, and a SHA-256.
+ *
+ * A history is a backup that keeps growing. It starts with 'RAFTBAK3', and the data of each frame are compressed with zstd,
+ * before their length and checksum are taken. The frames of `history-format.ts` follow the snapshot's last frame.
  */
-const magic = Buffer.from('RAFTBAK1');
+const magics = { backup: Buffer.from('RAFTBAK1'), history: Buffer.from('RAFTBAK3') };
 /** Follows 'RAFTBAK2' in a backup that `@raft/security` has encrypted. */
-const encrypted = 'ENCRYPT1';
+const encrypted = /^ENCRYPT[12]$/;
 const frameHeaderBytes = 8;
 const largestFrame = 64 * 1024 * 1024;
+/** Compressing this much blocks the event loop for a few milliseconds. */
+const historyFrameBytes = 1024 * 1024;
+const compression = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 const etcdTrailer = { sectorBytes: 512, hashBytes: 32 };
 
 /** The metadata of a backup. */
@@ -29,11 +35,19 @@ export interface BackupHeader {
 export async function* encodeBackup(
   header: BackupHeader,
   snapshot: AsyncIterable<Uint8Array>,
+  kind: keyof typeof magics = 'backup',
 ): AsyncGenerator<Uint8Array> {
-  yield magic;
-  yield* frameOf(Buffer.from(JSON.stringify(header)));
-  for await (const chunk of snapshot) if (chunk.length > 0) yield* frameOf(chunk);
+  const frames = kind === 'history' ? historyFrames : frameOf;
+  yield magics[kind];
+  yield* frames(Buffer.from(JSON.stringify(header)));
+  for await (const chunk of snapshot) if (chunk.length > 0) yield* frames(chunk);
   yield frameHeader(0, header.snapshot.checksum);
+}
+
+export function* historyFrames(data: Uint8Array): Generator<Uint8Array> {
+  for (let at = 0; at < data.length; at += historyFrameBytes) {
+    yield Buffer.concat([...frameOf(zstdCompressSync(data.subarray(at, at + historyFrameBytes), compression))]);
+  }
 }
 
 /** A backup whose header has been read. */
@@ -41,6 +55,8 @@ export interface OpenBackup {
   readonly header: BackupHeader;
   /** The snapshot's bytes, which are verified as they are read. */
   readonly snapshot: AsyncGenerator<Uint8Array>;
+  /** Only in a history: the data of the frames after the snapshot, which must be read first. */
+  readonly rest: Pick<Reader, 'takeUnlessCut'> | null;
 }
 
 /**
@@ -57,7 +73,8 @@ export async function withBackup<T>(
     const { data } = await nextFrame(reader);
     if (data.length === 0) throw corrupt('it has no header');
     const header = headerOf(data);
-    return await use({ header, snapshot: snapshotOf(reader, header) });
+    const rest = reader.isHistory ? new Reader(restOf(reader)) : null;
+    return await use({ header, snapshot: snapshotOf(reader, header), rest });
   } finally {
     await reader.close();
   }
@@ -85,10 +102,11 @@ function headerOf(data: Buffer): BackupHeader {
 }
 
 async function checkMagic(reader: Reader): Promise<void> {
-  const found = await reader.take(magic.length);
-  if (found.equals(magic)) return;
+  const found = await reader.take(magics.backup.length);
+  reader.isHistory = found.equals(magics.history);
+  if (reader.isHistory || found.equals(magics.backup)) return;
   const version = /^RAFTBAK([2-9])$/.exec(found.toString('latin1'))?.[1];
-  if (version === '2' && String(await reader.take(encrypted.length).catch(() => '')) === encrypted) {
+  if (version === '2' && encrypted.test(String(await reader.take(8).catch(() => '')))) {
     const message = 'the backup is encrypted: decrypt it first, with its key and @raft/security';
     throw new RaftError('RAFT_INVALID_CONFIG', message);
   }
@@ -109,7 +127,17 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
     } else if (size === snapshot.size && total === snapshot.checksum && total === checksum) break;
     else throw corrupt('its snapshot does not match its header');
   }
-  if (!(await isProperEnd(reader))) throw corrupt('more bytes follow its end, as when two are appended to one file');
+  if (reader.isHistory || (await isProperEnd(reader))) return;
+  throw corrupt('more bytes follow its end, as when two are appended to one file');
+}
+
+/** Ends at a frame that is cut off, and at the zeros that a power cut can leave. */
+async function* restOf(reader: Reader): AsyncGenerator<Buffer> {
+  try {
+    for (let { data } = await nextFrame(reader); data.length > 0; { data } = await nextFrame(reader)) yield data;
+  } catch (error) {
+    if (!reader.isCut) throw error;
+  }
 }
 
 /**
@@ -132,7 +160,8 @@ async function nextFrame(reader: Reader): Promise<{ readonly data: Buffer; reado
   if (length > largestFrame) throw corrupt(`a frame declares ${length} bytes`);
   const data = await reader.take(length);
   if (length > 0 && crc32(data) !== checksum) throw corrupt('a checksum does not match');
-  return { data, checksum };
+  if (!reader.isHistory || length === 0) return { data, checksum };
+  return { data: zstdDecompressSync(data, { maxOutputLength: largestFrame }), checksum };
 }
 
 function frameHeader(length: number, checksum: number): Buffer {
@@ -147,10 +176,11 @@ function* frameOf(data: Uint8Array): Generator<Uint8Array> {
   yield data;
 }
 
-function corrupt(what: string): RaftError {
+export function corrupt(what: string): RaftError {
   return new RaftError(
     'RAFT_STORAGE_CORRUPT',
     `the backup is incomplete or corrupt: ${what}. Nothing was restored; use another`,
+    { details: { damage: what } },
   );
 }
 
@@ -158,6 +188,9 @@ function corrupt(what: string): RaftError {
 class Reader {
   /** The number of bytes taken. */
   position = 0;
+  isHistory = false;
+  /** Whether the stream has ended before the bytes that were asked for. */
+  isCut = false;
   private readonly chunks: AsyncIterator<Uint8Array>;
   private buffered: Buffer = Buffer.alloc(0);
 
@@ -166,11 +199,18 @@ class Reader {
   }
 
   async take(bytes: number): Promise<Buffer> {
+    const taken = await this.takeUnlessCut(bytes);
+    if (taken === undefined) throw corrupt('it is truncated');
+    return taken;
+  }
+
+  async takeUnlessCut(bytes: number): Promise<Buffer | undefined> {
     const parts = [this.buffered];
     let length = this.buffered.length;
     while (length < bytes) {
       const { done, value } = await this.chunks.next();
-      if (done === true) throw corrupt('it is truncated');
+      this.isCut = done === true;
+      if (this.isCut) return undefined;
       if (!isUint8Array(value)) throw corrupt('it was read as text, not as bytes');
       // A copy: the source may reuse its buffer.
       parts.push(Buffer.from(value));

@@ -101,7 +101,7 @@ export async function* readStoredLog(
   }
 }
 
-function decodeEntry(entry: LogEntry): StoredEntry {
+export function decodeEntry(entry: LogEntry): StoredEntry {
   const { type, data } = entry;
   const request = type === EntryType.session ? decodeRequest(data) : null;
   return {

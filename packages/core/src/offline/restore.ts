@@ -1,13 +1,29 @@
-import { type Clock, RaftError, type Random, type Storage, systemClock, systemRandom } from '@raft/base';
-import { logStartKey, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from '../disk/keys.js';
+import {
+  type Clock,
+  type PeerAddress,
+  RaftError,
+  type Random,
+  type Storage,
+  systemClock,
+  systemRandom,
+} from '@raft/base';
+import {
+  historyEndKey,
+  logStartKey,
+  type SnapshotKey,
+  snapshotDataEnd,
+  snapshotDataStart,
+  snapshotKey,
+} from '../disk/keys.js';
 import { setRecord } from '../disk/record.js';
 import { checkStateVersion, readThrough } from '../disk/snapshot-format.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
 import { memberOf } from '../log/configuration.js';
 import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
-import { type BackupHeader, type OpenBackup, withBackup } from './backup-format.js';
+import { corrupt, type OpenBackup, withBackup } from './backup-format.js';
 import { forceNewCluster, succeed } from './force-new-cluster.js';
+import { type Past, readPast } from './history-format.js';
 import { requireNoState, withStorage } from './open.js';
 
 export interface RestoreOptions {
@@ -23,6 +39,8 @@ export interface RestoreOptions {
    * it for one member at most. Default false.
    */
   readonly alone?: boolean;
+  /** @internal Needed for a history: the first entry that is left out. */
+  readonly before?: number | undefined;
   /** Checks the backup and the storage, and writes nothing. Default false. */
   readonly dryRun?: boolean;
   /** Default: the system's clocks. */
@@ -57,21 +75,17 @@ export interface BackupInfo {
 
 /** See `RaftNode.verifyBackup`. */
 export function verifyBackup(backup: AsyncIterable<Uint8Array>): Promise<BackupInfo> {
-  return withBackup(backup, async ({ header, snapshot }) => {
-    await readThrough(snapshot);
-    const { index, term, size: bytes, created, configuration } = header.snapshot;
-    const members = configuration.members.map(({ id }) => id);
-    return {
-      id: backupId(header),
-      clusterId: header.clusterId,
-      nodeId: header.nodeId,
-      index,
-      term,
-      bytes,
-      created,
-      members,
-    };
-  });
+  return withBackup(backup, describeBackup);
+}
+
+/** Verifies a backup, or a history up to the entry `end` if it reaches that far. */
+export async function describeBackup(open: OpenBackup, end?: number): Promise<BackupInfo> {
+  const { clusterId, nodeId, snapshot } = open.header;
+  await readThrough(open.snapshot);
+  const past = await readPast(open, end);
+  const { index, term, created, configuration } = past;
+  const members = configuration.members.map(({ id }) => id);
+  return { id: backupId(clusterId, past), clusterId, nodeId, index, term, bytes: snapshot.size, created, members };
 }
 
 /** See `RaftNode.restore`. */
@@ -88,25 +102,26 @@ export function restore(
   );
 }
 
-async function restoreInto(
-  storage: Storage,
-  { header, snapshot }: OpenBackup,
-  options: RestoreOptions,
-): Promise<RestoreResult> {
-  const { random = systemRandom, clock = systemClock, dryRun = false } = options;
-  const { nodeId, clusterId, address, port } = settle(header, options);
-  const member = { id: nodeId, address, port };
-  checkMember(member);
-  const { index, term, clusterTime, size, configuration } = header.snapshot;
-  const result = { nodeId, clusterId, index, bytes: size };
-  if (dryRun) {
-    await readThrough(snapshot);
-    return result;
+async function restoreInto(storage: Storage, open: OpenBackup, options: RestoreOptions): Promise<RestoreResult> {
+  const { header, snapshot, rest } = open;
+  const { random = systemRandom, clock = systemClock, dryRun = false, before } = options;
+  const { nodeId = header.nodeId, clusterId = header.clusterId } = options;
+  if (rest !== null && before === undefined) {
+    throw new RaftError('RAFT_INVALID_CONFIG', 'this is a history: restore it with raft restore --before');
   }
-  const key: SnapshotKey = { origin: 'received', index, term };
-  await write(storage, key, snapshot);
+  // A wrong option is reported before a large backup is copied.
+  if (rest === null) memberFor(nodeId, header.snapshot, options);
+  const start = { index: header.snapshot.index, term: header.snapshot.term };
+  const key: SnapshotKey = { origin: 'received', ...start };
+  await (dryRun ? readThrough(snapshot) : write(storage, key, snapshot));
+  const past = await readPast(open, before === undefined ? undefined : before - 1);
+  const { index, term, clusterTime, configuration } = past;
+  if (before !== undefined && index !== before - 1) throw corrupt(`it lacks the state before entry ${before}`);
+  const member = memberFor(nodeId, past, options);
+  const result = { nodeId, clusterId, index, bytes: header.snapshot.size };
+  if (dryRun) return result;
   const next = await succeed(
-    { kind: 'restored', source: backupId(header), origin: configuration.origin, term, clusterTime },
+    { kind: 'restored', source: backupId(header.clusterId, past), origin: configuration.origin, term, clusterTime },
     clock,
   );
   const removed = configuration.members.map(({ id }) => id).filter((id) => id !== nodeId);
@@ -114,7 +129,11 @@ async function restoreInto(
   await forceNewCluster(
     storage,
     { clusterId, member, last: { index, term }, ...next, removed, random, startsAtOnce: options.alone === true },
-    [setRecord(logStartKey, { index, term }), setRecord(snapshotKey, { key, metadata: header.snapshot })],
+    [
+      setRecord(logStartKey, start),
+      setRecord(snapshotKey, { key, metadata: header.snapshot }),
+      ...(before === undefined ? [] : [...past.ops, setRecord(historyEndKey, index)]),
+    ],
   );
   return result;
 }
@@ -123,21 +142,19 @@ async function restoreInto(
  * The id of a backup. It depends only on the cluster and the log position, so backups of the same state get the same id
  * on every member.
  */
-function backupId({ clusterId, snapshot }: BackupHeader): string {
-  return sourceId(clusterId, snapshot.configuration.origin, snapshot.index, snapshot.term);
+function backupId(clusterId: string, { configuration, index, term }: Past): string {
+  return sourceId(clusterId, configuration.origin, index, term);
 }
 
-function settle(
-  header: BackupHeader,
-  options: RestoreOptions,
-): Required<Pick<RestoreOptions, 'nodeId' | 'clusterId' | 'address' | 'port'>> {
-  const { nodeId = header.nodeId, clusterId = header.clusterId } = options;
-  const known = memberOf(header.snapshot.configuration, nodeId);
+function memberFor(id: string, { configuration }: Pick<Past, 'configuration'>, options: RestoreOptions): PeerAddress {
+  const known = memberOf(configuration, id);
   const address = options.address ?? known?.address;
   const port = options.port ?? known?.port;
-  if (address !== undefined && port !== undefined) return { nodeId, clusterId, address, port };
-  const message = `the backup has no address for node '${nodeId}': give its address and port`;
-  throw new RaftError('RAFT_INVALID_CONFIG', message);
+  if (address === undefined || port === undefined) {
+    throw new RaftError('RAFT_INVALID_CONFIG', `the backup has no address for node '${id}': give its address and port`);
+  }
+  checkMember({ id, address, port });
+  return { id, address, port };
 }
 
 async function write(storage: Storage, key: SnapshotKey, snapshot: AsyncIterable<Uint8Array>): Promise<void> {

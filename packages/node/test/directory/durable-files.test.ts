@@ -130,7 +130,7 @@ it('the files of raft init are synced', async () => {
 
 it('a scheduled backup is synced with its new directories', async () => {
   const logger = { ...silentLogger, child: () => logger, info: vi.fn() };
-  await startMember({ backup: { directory: join(folder, 'a/b') } }, logger);
+  await startMember({ backup: { directory: join(folder, 'a/b'), history_size: 0 } }, logger);
   await expect.poll(() => logger.info).toHaveBeenCalledWith(expect.anything(), 'wrote a backup');
   expect(atRisk()).toEqual([]);
 });

@@ -11,8 +11,14 @@ import { type EncryptionKey, keyIdOf, MasterKey } from './key.js';
  *
  * The last segment is the only shorter one, and may be empty. A nonce is the segment's number and a flag for the last one,
  * so segments cannot be reordered, dropped or appended (the STREAM construction of Hoang, Reyhanitabar, Rogaway and Vizár).
+ *
+ * A history keeps growing, so it has no last segment, and may end anywhere. It starts with 'RAFTBAK2ENCRYPT2'. Each segment
+ * has any size, and follows its length with the tag (u32, little-endian).
  */
 const magic = Buffer.from('RAFTBAK2ENCRYPT1');
+const historyMagic = Buffer.from('RAFTBAK2ENCRYPT2');
+const lengthBytes = 4;
+const largestSegment = 65 * 1024 * 1024;
 const saltStart = magic.length + 16;
 const headerBytes = saltStart + 32;
 const segmentBytes = 64 * 1024;
@@ -67,20 +73,46 @@ export async function* encryptBackup(
 ): AsyncGenerator<Uint8Array> {
   const pieces = new Pieces(backup);
   try {
-    const master = new MasterKey(key);
-    const salt = randomBytes(headerBytes - saltStart);
-    const header = Buffer.concat([magic, Buffer.from(master.fingerprint, 'hex'), salt]);
-    const secret = master.backupKey(salt);
+    const { header, seal } = sealerOf(magic, key);
     yield Buffer.from(header);
     for (let segment = 0, isLast = false; !isLast; segment++) {
       const plain = await pieces.take(segmentBytes);
       isLast = plain.length < segmentBytes;
-      const cipher = createCipheriv(algorithm, secret, nonceOf(segment, isLast)).setAAD(header);
-      yield Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+      yield seal(plain, nonceOf(segment, isLast));
     }
   } finally {
     await pieces.close();
   }
+}
+
+/** Encrypts each chunk of a history as soon as it comes. An empty chunk stays empty. */
+export async function* encryptHistory(
+  history: AsyncIterable<Uint8Array>,
+  key: EncryptionKey,
+): AsyncGenerator<Uint8Array> {
+  const { header, seal } = sealerOf(historyMagic, key);
+  let segment = 0;
+  for await (const plain of history) {
+    if (segment === 0) yield Buffer.from(header);
+    const length = Buffer.alloc(lengthBytes);
+    length.writeUInt32LE(plain.length + tagBytes);
+    yield plain.length === 0 ? plain : Buffer.concat([length, seal(plain, nonceOf(segment++, false))]);
+  }
+}
+
+function sealerOf(
+  start: Buffer,
+  key: EncryptionKey,
+): { header: Buffer; seal(plain: Uint8Array, nonce: Buffer): Buffer } {
+  const master = new MasterKey(key);
+  const salt = randomBytes(headerBytes - saltStart);
+  const header = Buffer.concat([start, Buffer.from(master.fingerprint, 'hex'), salt]);
+  const secret = master.backupKey(salt);
+  const seal = (plain: Uint8Array, nonce: Buffer): Buffer => {
+    const cipher = createCipheriv(algorithm, secret, nonce).setAAD(header);
+    return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+  };
+  return { header, seal };
 }
 
 /**
@@ -97,7 +129,9 @@ export async function* decryptBackup(
   const pieces = new Pieces(backup);
   try {
     const header = await pieces.take(headerBytes);
-    if (header.subarray(0, magic.length).equals(magic)) yield* decrypted(pieces, header, secretOf(header, keys));
+    const start = header.subarray(0, magic.length);
+    if (start.equals(magic)) yield* decrypted(segmentsOf(pieces), header, secretOf(header, keys));
+    else if (start.equals(historyMagic)) yield* decrypted(historySegmentsOf(pieces), header, secretOf(header, keys));
     else for (let piece = header; piece.length > 0; piece = await pieces.take(segmentBytes)) yield piece;
   } finally {
     await pieces.close();
@@ -115,11 +149,33 @@ function secretOf(header: Buffer, keys: readonly EncryptionKey[]): KeyObject {
   throw new RaftError('RAFT_INVALID_CONFIG', message, { details: { keyId: keyIdOf(needed) } });
 }
 
-async function* decrypted(pieces: Pieces, header: Buffer, secret: KeyObject): AsyncGenerator<Uint8Array> {
-  for (let segment = 0, isLast = false; !isLast; segment++) {
+type Segments = AsyncGenerator<{ readonly sealed: Buffer; readonly isLast: boolean }>;
+
+async function* segmentsOf(pieces: Pieces): Segments {
+  for (let isLast = false; !isLast;) {
     const sealed = await pieces.take(segmentBytes + tagBytes);
     if (sealed.length < tagBytes) throw corrupt('it is truncated');
     isLast = sealed.length < segmentBytes + tagBytes;
+    yield { sealed, isLast };
+  }
+}
+
+/** Ends at a segment that is cut off, and at the zeros that a power cut can leave. */
+async function* historySegmentsOf(pieces: Pieces): Segments {
+  for (;;) {
+    const prefix = await pieces.take(lengthBytes);
+    const length = prefix.length < lengthBytes ? 0 : prefix.readUInt32LE();
+    if (length === 0) return;
+    if (length < tagBytes || length > largestSegment) throw corrupt(`a segment declares ${length} bytes`);
+    const sealed = await pieces.take(length);
+    if (sealed.length < length) return;
+    yield { sealed, isLast: false };
+  }
+}
+
+async function* decrypted(segments: Segments, header: Buffer, secret: KeyObject): AsyncGenerator<Uint8Array> {
+  let segment = 0;
+  for await (const { sealed, isLast } of segments) {
     const decipher = createDecipheriv(algorithm, secret, nonceOf(segment, isLast));
     const plain = decipher.setAAD(header).setAuthTag(sealed.subarray(-tagBytes)).update(sealed.subarray(0, -tagBytes));
     try {
@@ -127,6 +183,7 @@ async function* decrypted(pieces: Pieces, header: Buffer, secret: KeyObject): As
     } catch {
       throw corrupt(`its segment ${segment} cannot be decrypted`);
     }
+    segment++;
     yield plain;
   }
 }
@@ -135,4 +192,5 @@ const corrupt = (what: string): RaftError =>
   new RaftError(
     'RAFT_STORAGE_CORRUPT',
     `the backup is incomplete or corrupt: ${what}. Nothing was restored; use another`,
+    { details: { damage: what } },
   );

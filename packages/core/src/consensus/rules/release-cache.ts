@@ -18,5 +18,7 @@ export function releaseCache({ log, leadership, writes, time, options }: RaftSta
     const isResponding = time.now - lastContact <= options.electionTimeoutMaxMs;
     if (isResponding && state !== 'snapshot') index = Math.min(index, match);
   }
-  log.cache.evict(spareCacheBytes, index);
+  log.cache.evict(spareCacheBytes, Math.min(index, log.archivedTo));
+  // The history reads from the cache, but one that hangs must not use up the memory for writes.
+  log.cache.evict(Math.max(spareCacheBytes, options.logCacheBytes / 8), index);
 }

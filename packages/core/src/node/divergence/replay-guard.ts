@@ -31,6 +31,7 @@ export interface ReplayGuardParts {
   readonly options: NodeOptions;
   readonly runner: GuardedRunner;
   readonly log: RaftLog;
+  readonly isFromHistory?: boolean;
   onFailure(error: unknown): void;
 }
 
@@ -74,12 +75,15 @@ export class ReplayGuard {
     const { options, runner, log, onFailure } = parts;
     const digests = (): Readonly<Record<string, string>> => runner.digests();
     const end = { index: log.lastIndex, term: log.lastTerm };
-    this.check = new ReplayCheck({ options, digests }, records ?? [], records === null ? end : null);
+    this.check = new ReplayCheck({ ...parts, digests }, records ?? [], records === null ? end : null);
     runner.wasRejected = (index) => this.check.wasRejected(index);
     // 0.13.0 kept no records for a class without a digest, so its log may hold acknowledged commands of any type.
     const hasDigest = isMethod(options.stateMachine.digest);
     const snapshotIndex = (): number => log.snapshot?.index ?? 0;
-    this.recorder = options.checkReplay ? new ReplayRecorder({ options, digests, snapshotIndex, onFailure }) : null;
+    // The history reads the records of an entry together with that entry.
+    const removableTo = (): number => Math.min(snapshotIndex(), Math.max(log.archivedTo, log.start.index));
+    const recorderParts = { options, digests, snapshotIndex, removableTo, onFailure };
+    this.recorder = options.checkReplay ? new ReplayRecorder(recorderParts) : null;
     runner.wasAppliedBefore = (entry) =>
       entry.index <= this.check.through || (hasDigest && this.check.isUnrecorded(entry));
   }

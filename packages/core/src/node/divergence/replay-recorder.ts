@@ -26,6 +26,8 @@ export interface ReplayRecorderParts {
   readonly options: NodeOptions;
   /** The index of the latest snapshot. */
   snapshotIndex(): number;
+  /** The records up to here are no longer needed. */
+  removableTo(): number;
   digests(): Readonly<Record<string, string>>;
   onFailure(error: unknown): void;
 }
@@ -148,11 +150,11 @@ export class ReplayRecorder {
 
   private write(): void {
     if (this.writing !== null || this.waiting.size === 0) return;
-    const { options, snapshotIndex, onFailure } = this.parts;
+    const { options, removableTo, onFailure } = this.parts;
     const ops: BatchOp[] = Array.from(this.waiting.values(), setReplayRecord);
     this.waiting.clear();
-    if (snapshotIndex() > this.removedTo) {
-      this.removedTo = snapshotIndex();
+    if (removableTo() > this.removedTo) {
+      this.removedTo = removableTo();
       ops.unshift(removeReplayRecords(this.removedTo));
     }
     const startedAt = options.clock.now();

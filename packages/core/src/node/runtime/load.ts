@@ -2,8 +2,8 @@ import { RaftError } from '@raft/base';
 import { having } from '@raft/base/internal';
 import { requireCheckpointedState } from '../../disk/checkpoint.js';
 import { DurableLog } from '../../disk/durable-log.js';
-import { divergedKey, inheritedEndKey } from '../../disk/keys.js';
-import { readRecord } from '../../disk/record.js';
+import { divergedKey, historyEndKey, inheritedEndKey } from '../../disk/keys.js';
+import { corruptRecord, readRecord } from '../../disk/record.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
 import { TimeSlicer } from '../../util/time-slicer.js';
@@ -24,6 +24,10 @@ export interface Loaded<C, R> extends OpenedData {
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
   readonly held: HeldStart | null;
+  /** The entries up to here are applied before the node takes part in its cluster. */
+  readonly replaysTo: number;
+  /** Whether those entries were restored from a history: see `foldHistory`. */
+  readonly isFromHistory: boolean;
   readonly recovered: RecoveredState<R>;
   readonly promisedStickinessMs: number;
 }
@@ -52,14 +56,19 @@ export async function load<C, R, Q, A>(
   };
   const { identity, state, laterMembers } = await openData(options, reading);
   const isInProcess = options.transport.isInProcess === true;
-  const start = await holdStart(state, { storage, durable, company: options, isInProcess });
+  const historyEnd = await readRecord<number>(storage, historyEndKey);
+  const isFromHistory = historyEnd !== undefined;
+  if (historyEnd === null || (isFromHistory && state.isCorrupt)) throw corruptRecord(storage, 'restored history');
+  const start = isFromHistory
+    ? { state, held: null }
+    : await holdStart(state, { storage, durable, company: options, isInProcess });
   const machineApplied = last === undefined || kept === 0 ? kept : validLastApplied(kept, last, state);
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
   const { log } = start.state;
   log.replayedTo = log.lastIndex;
   const runner = new MachineRunner<C, R>(options, log, machineCalls.slow, onFailed);
   const onFailure = (error: unknown): void => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
-  const replayGuard = await ReplayGuard.load({ options, runner, log, onFailure });
+  const replayGuard = await ReplayGuard.load({ options, runner, log, isFromHistory, onFailure });
   const recovered = await recoverState({
     runner,
     machineCalls,
@@ -78,5 +87,6 @@ export async function load<C, R, Q, A>(
   // `lastApplied` without this check.
   if (last !== undefined) await storage.delete(inheritedEndKey, { sync: true });
   const promisedStickinessMs = await loadPromisedStickiness(storage);
-  return { runner, replayGuard, identity, laterMembers, durable, store, ...start, recovered, promisedStickinessMs };
+  const replay = { replayGuard, isFromHistory, replaysTo: historyEnd ?? replayGuard?.checksThrough ?? 0 };
+  return { runner, ...replay, identity, laterMembers, durable, store, ...start, recovered, promisedStickinessMs };
 }

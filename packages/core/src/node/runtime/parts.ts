@@ -18,6 +18,7 @@ import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { RepairManager } from '../repair/manager.js';
 import type { SharedParts } from '../shared/shared-parts.js';
+import type { HistorySource } from '../snapshots/history-source.js';
 import type { IndexJump } from '../snapshots/index-jump.js';
 import type { Snapshots } from '../snapshots/snapshots.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
@@ -67,6 +68,7 @@ export interface StateParts<C, R, Q, A> extends RequestParts<C, R, Q, A> {
   readonly peerGate: PeerGate;
   readonly snapshots: Snapshots;
   readonly indexJump: IndexJump;
+  readonly history: HistorySource;
 }
 
 /** Every component of a running node. Adds monitoring, the leader's services, and joining a cluster. */

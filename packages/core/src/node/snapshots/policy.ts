@@ -54,10 +54,10 @@ function hasAppliedBlocks({ log }: Replica, applied: number, wanted: number): bo
 
 /**
  * How far the log may be compacted once a snapshot at `index` is durable. It keeps `trailingLogs` entries and those
- * that a live follower needs, both limited by `trailingBytes`.
+ * that a live follower or the history needs, all limited by `trailingBytes`.
  */
 export function compactionTarget(replica: Replica, index: number, tuning: Tuning, liveAfter: number): number {
-  let target = index - tuning.trailingLogs;
+  let target = Math.min(index - tuning.trailingLogs, replica.log.archivedTo);
   for (const progress of replica.leadership?.progress.values() ?? []) {
     if (progress.lastContact < liveAfter) continue;
     target = Math.min(target, progress.state === 'snapshot' ? progress.snapshotIndex : progress.match);

@@ -330,7 +330,7 @@ export class Snapshots {
     return this.isDue || this.renewing !== null || wantsSnapshot(replica, applied, options, replayMs);
   }
 
-  private takeUnlessBusy(): void {
+  takeUnlessBusy(): void {
     if (this.snapshotter.busy || this.parts.clock.now() < this.retryAt) return;
     // A failure was reported by the snapshotter.
     this.snapshotter.take(this.takesCheckpoints ? 0 : this.latest?.metadata.size).catch(() => {});
