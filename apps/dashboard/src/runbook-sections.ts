@@ -7,7 +7,7 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
         'Start the voters that are unreachable. Writes resume by themselves once a majority runs.',
         'If they are running, open the console of one of them: this node may be the one that is cut off.',
         'Before you stop or restart a survivor, run `raft backup FILE --stale` against it, and copy the backup to another machine.',
-        'If their addresses changed, correct `peers` on each node and restart it.',
+        'If their addresses changed, correct `join` or `peers` on each node and restart it.',
         'Only if a majority is lost for good: keep the survivors running, and follow "Disaster recovery" in the manual.',
       ],
     },
@@ -42,6 +42,7 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
       steps: [
         "The connections on a member's page name the peers that it cannot reach, and why.",
         'Check that each address and port is reachable from there, in both directions.',
+        'If a member has moved, run `raft member update ID HOST:PORT` against another member.',
       ],
     },
     'frequent-elections': {

@@ -1,12 +1,13 @@
+import { hostAndPort } from '@raft/base/helpers';
 import { optionKeys } from './option-keys.js';
 import * as optionNames from './option-names.js';
 
-/** The command for each method that messages name, given the member's id. */
-const commands: Readonly<Record<string, (id: string) => string>> = {
-  addNode: (id) => `raft member add ${id} HOST:PORT`,
+/** The command for each method that messages name, given the member's id and its `HOST:PORT`. */
+const commands: Readonly<Record<string, (id: string, place: string) => string>> = {
+  addNode: (id, place) => `raft member add ${id} ${place}`,
   removeNode: (id) => `raft member remove ${id}`,
-  updateNode: (id) => `raft member update ${id} HOST:PORT`,
-  replaceNode: (id) => `raft member replace ${id} ${id} HOST:PORT`,
+  updateNode: (id, place) => `raft member update ${id} ${place}`,
+  replaceNode: (id, place) => `raft member replace ${id} ${id} ${place}`,
   promoteNode: (id) => `raft member promote ${id}`,
   demoteNode: (id) => `raft member demote ${id}`,
   transferLeadership: () => 'raft leader transfer',
@@ -57,7 +58,8 @@ const phrases: readonly (readonly [string, string])[] = [
 ];
 
 /** A method call, or a camelCase word that is not quoted and not part of a path. */
-const names = /(?:\b(?:RaftNode|node)\.)?\b(\w+)\((?:'([^']*)')?\)|(?<![\w'"./-])[a-z]+(?:[A-Z][a-z]*)+(?![\w'"/-])/g;
+const names =
+  /(?:\b(?:RaftNode|node)\.)?\b(\w+)\((?:'([^']*)'(?:, '([^']*)', (\d+))?)?\)|(?<![\w'"./-])[a-z]+(?:[A-Z][a-z]*)+(?![\w'"/-])/g;
 
 /**
  * Rewrites a message of the library for operators: methods become `raft` commands, and options configuration keys.
@@ -65,9 +67,10 @@ const names = /(?:\b(?:RaftNode|node)\.)?\b(\w+)\((?:'([^']*)')?\)|(?<![\w'"./-]
  */
 export function forOperators(message: string): string {
   const rephrased = phrases.reduce((text, [library, operator]) => text.replaceAll(library, operator), message);
-  return rephrased.replace(names, (text, method: string | undefined, id: string | undefined) => {
+  return rephrased.replace(names, (text, method?: string, id?: string, address?: string, port?: string) => {
     if (method === undefined) return keys.get(text) ?? text;
-    return Object.hasOwn(commands, method) ? `\`${commands[method]!(id ?? 'ID')}\`` : text;
+    const place = address === undefined ? 'HOST:PORT' : hostAndPort(address, Number(port));
+    return Object.hasOwn(commands, method) ? `\`${commands[method]!(id ?? 'ID', place)}\`` : text;
   });
 }
 

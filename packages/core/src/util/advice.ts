@@ -19,6 +19,11 @@ const recovery =
 /** What to do about a copy of a member's data that runs, or has run, beside its original. */
 export const copyPage = 'docs/guides/operations.md#a-copy-of-a-member-has-run';
 
+/** The call that moves a member. Without `place`, the operator fills in the address. */
+export function updateCall(id: string, place: { readonly address: string; readonly port: number } | null): string {
+  return place === null ? `updateNode('${id}')` : `updateNode('${id}', '${place.address}', ${place.port})`;
+}
+
 export const recoverAdvice = `if they are lost permanently, ${recovery}`;
 
 /** The advice for a member whose data cannot be used any more. */

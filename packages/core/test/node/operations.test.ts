@@ -24,18 +24,6 @@ describe('addresses', () => {
     await until(() => portsOf(cluster.node('a')).join() === '1,2,3');
   });
 
-  it.each([[peersAt([98, 99, 3])], [[]]])(
-    'are updated when one member moves and only that member knows its new address (peers %#)',
-    async (peers) => {
-      await using cluster = await TestCluster.start(ids);
-      await cluster.node('c').apply({ add: 1 });
-      await cluster.node('c').stop();
-      const moved = await startAt(cluster, 'c', 3, peers);
-      expect((await moved.apply({ add: 1 })).value).toBe(2);
-      await until(() => portsOf(cluster.node('a')).join() === '98,99,3');
-    },
-  );
-
   it('are updated when the only member moves', async () => {
     await using cluster = await TestCluster.start(['a']);
     await (await cluster.leader()).stop();

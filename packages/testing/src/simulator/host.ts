@@ -199,6 +199,7 @@ export class SimulatedHost implements Host {
     const { RaftNode } = world.engine;
     const contacts = this.contacts(run);
     run.peers = contacts.peers ?? [];
+    run.join = [contacts.join ?? []].flat();
     run.node = new RaftNode({
       ...world.plan.tuningOf(this.number),
       nodeId: this.id,

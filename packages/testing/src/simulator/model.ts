@@ -169,14 +169,14 @@ export interface HostChecks extends LogWatcher {
 
 /** The invariants on what clones do to the members. */
 export interface CloneChecks {
-  /** `looksMoved`: the clone tells the members an address of its own. */
-  add(clone: Host, traits: { readonly looksMoved: boolean }): void;
+  add(clone: Host): void;
   delete(clone: Host): void;
   /** The id for a command that is given to a clone. */
   newCommandId(): number;
   /** The member is about to send to the clone. This may stop the clone. */
   dialling(member: Endpoint, clone: Host): void;
-  receiving(member: Endpoint, from: Host, bootId: string, message: Message, sentAt: number): void;
+  /** A member has received a message of this boot. */
+  heard(from: Host, bootId: string): void;
   check(member: Host): void;
   applied(member: Host, command: number): void;
 }

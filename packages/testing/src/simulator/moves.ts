@@ -4,10 +4,8 @@ import { inspect } from './engine/inspect.js';
 import type { Host, World } from './model.js';
 
 const pollMs = 1_000;
-/** How long the members get to find each other, before the operator takes a step. */
+/** How long the members get to find each other, before the operator changes their settings. */
 const patienceMs = 15_000;
-/** With these faults, a message of a former process can arrive after its successor has started. */
-const lateFaults = ['delays', 'duplicates', 'reordering', 'replays', 'links', 'pauses'];
 
 export function isAt({ address, port }: PeerAddress, host: Host): boolean {
   return address === host.address.address && port === host.address.port;
@@ -38,63 +36,48 @@ export function knowsAllAddresses(world: World): boolean {
 }
 
 /**
- * Follows "Addresses" in docs/guides/operations.md, also after the faults have ended. It only restarts nodes, and only for a cause
- * that the guide names. In every other case the members must find each other by themselves.
+ * Follows "Addresses" in docs/guides/operations.md, also after the faults have ended. `update` is the command for a member whose
+ * stored address is out of date. A member that has no leader to learn an address from is restarted with the addresses of all.
+ * With a registry, the members must find each other by themselves.
  */
-export function attendMoves(world: World): void {
+export function attendMoves(world: World, update: (moved: Host) => void): void {
+  const hasRegistry = world.plan.faults.includes('registry');
   let waitingSince = world.now;
   const poll = (): void => {
     world.schedule(pollMs, poll);
     if (knowsAllAddresses(world)) for (const host of world.hosts) host.isMoving = false;
+    if (hasRegistry) return;
     const members = committedMembers(world).filter(({ isUp }) => isUp);
-    const unfound = members.filter((host) => members.some((other) => misplaces(other, host)));
-    if (unfound.length === 0) waitingSince = world.now;
+    const { leader } = world;
+    const moved = members.find((host) => leader?.isUp === true && lacksAddressOf(leader, host));
+    if (moved !== undefined) update(moved);
+    const lost = members.filter((host) => members.some((other) => lacksAddressOf(host, other)));
+    if (lost.length === 0) waitingSince = world.now;
     if (world.now - waitingSince < patienceMs) return;
     waitingSince = world.now;
-    const hidden = world.phase === 'liveness' ? unfound.filter((host) => isHiddenFromSome(host, members)) : [];
-    for (const host of hidden) host.listed = committedMembers(world).map(({ address }) => address);
-    const hasCause = (host: Host): boolean =>
-      hasStalePeers(host) || hidden.includes(host) || (unfound.includes(host) && mayLookLikeCopy(host, members));
-    for (const host of members.filter((one) => !one.held && hasCause(one))) restart(host);
+    for (const host of lost) if (!host.held && host.run!.node.leader === null) restart(host);
   };
   poll();
 }
 
-/** Whether the address that `host` has stored for `other`, or else that in its `peers`, is out of date. */
-function misplaces(host: Host, other: Host): boolean {
-  const { node, peers } = host.run!;
-  const known = [...inspect(node)!.replica.log.configuration.members, ...peers].find(({ id }) => id === other.id);
-  return known !== undefined && !isAt(known, other);
+/** Gives the host the present addresses of all members for its next start. A `join` list always has them. */
+export function listAll(host: Host): void {
+  if (host.harm !== null) return;
+  const members = committedMembers(host.world);
+  host.listed = host.joins ? null : [...new Set([host, ...members])].map(({ address }) => address);
 }
 
-function hasStalePeers({ run, world }: Host): boolean {
-  return run!.peers.some((peer) => !isAt(peer, world.host(peer.id)!));
-}
-
-/**
- * Its `peers` leave out a member that has missed the moves of all that they list, so that this member takes them for those of
- * a test system. The guide demands all members in `peers` after several moves.
- */
-function isHiddenFromSome(host: Host, members: readonly Host[]): boolean {
-  const listed = host.run!.peers.map(({ id }) => host.world.host(id)!);
-  if (listed.length === 0 || host.harm !== null) return false;
-  const knowsNone = (other: Host): boolean => {
-    const stored = inspect(other.run!.node)!.replica.log.configuration.members;
-    return !listed.some((one) => stored.some((member) => isAt(member, one)));
-  };
-  return members.some((other) => !listed.includes(other) && misplaces(other, host) && knowsNone(other));
-}
-
-/** Another member has restarted before it found this one, or may have heard its old process after the new one. */
-function mayLookLikeCopy({ run, world }: Host, members: readonly Host[]): boolean {
-  const { startedAt } = run!;
-  if (members.some((other) => other.run!.startedAt > startedAt)) return true;
-  return startedAt < world.plan.safetyMs && lateFaults.some((name) => world.plan.faults.includes(name));
+/** Whether `host` knows `other` only at former addresses. */
+function lacksAddressOf(host: Host, other: Host): boolean {
+  const { node, peers, join } = host.run!;
+  const known = [...inspect(node)!.replica.log.configuration.members, ...peers].filter(({ id }) => id === other.id);
+  const { address, port } = other.address;
+  return known.length > 0 && !known.some((one) => isAt(one, other)) && !join.includes(`${address}:${port}`);
 }
 
 function restart(host: Host): void {
   host.world.coverage.restartsForMoves++;
-  if (host.listed !== null) host.listed = corrected(host.world, host.listed);
-  host.crash('to be restarted with correct peers');
+  listAll(host);
+  host.crash('to be restarted with the addresses of all');
   host.startLater(1);
 }

@@ -19,9 +19,10 @@ export class SimulatedProcess {
   node!: RaftNode;
   clock!: Clock & { readonly armed: number };
   machine!: SimulatedMachine;
-  /** The virtual time of its start, and its option `peers`. */
+  /** The virtual time of its start, and its options `peers` and `join`. */
   startedAt = 0;
   peers: readonly PeerAddress[] = [];
+  join: readonly string[] = [];
   /** The host's application version at the start. */
   applicationVersion = 1;
   /** The factor by which its timing options were last changed. */

@@ -1,78 +1,154 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MemoryRegistry, memoryDiscovery } from '../../../src/index.js';
 import { after, until } from '../support/clock.js';
-import { at, peersAt, Sites } from '../support/sites.js';
+import { at, type Host, peersAt, Sites } from '../support/sites.js';
 
 const variant = { tags: ['variant'] };
 const peersWith = (moved: string) => [...'abc'].map((id) => at(moved.includes(id) ? 'new' : 'live', id));
+const joinOf = (peers) => peers.map(({ address, port }) => `${address}:${port}`);
+const storedBy = ({ node }: Host) => node.configuration().configuration.members.map(({ address }) => address);
 
-it.each(['b', 'ab', 'abc'])('%s move, and all restart with corrected peers', async (moved) => {
-  await using sites = await Sites.form();
-  await sites.stop(...Object.values(sites.members));
-  for (const id of 'abc') await sites.restart(id, { peers: peersWith(moved) }, moved.includes(id) ? 'new' : 'live');
+/** Every member writes, and has stored where all are. */
+async function expectSettled(sites: Sites): Promise<void> {
   await sites.expectUnharmed();
+  const hosts = Object.values(sites.members);
+  const addresses = hosts.map(({ id, site }) => at(site, id).address).join();
+  await until(() => hosts.every((host) => storedBy(host).join() === addresses), { withinMs: 15_000 });
+}
+
+describe.each([
+  ['peers', (peers) => ({ peers })],
+  ['join', (peers) => ({ peers: [], join: joinOf(peers) })],
+])('with the new addresses in %s, no command is needed', (_, listing) => {
+  it.each(['b', 'ab', 'abc'])('if %s move, and all restart', async (moved) => {
+    await using sites = await Sites.form();
+    await sites.stop(...Object.values(sites.members));
+    for (const id of 'abc') await sites.restart(id, listing(peersWith(moved)), moved.includes(id) ? 'new' : 'live');
+    await expectSettled(sites);
+  });
+
+  it.each([0, 1_700, 4_100])('if all move, start %i ms apart, and the old addresses time out', async (gapMs) => {
+    await using sites = await Sites.form();
+    await sites.stop(...Object.values(sites.members));
+    sites.network.isCut = (_, to) => to.endsWith('live');
+    for (const id of 'abc') await after(gapMs).then(() => sites.restart(id, listing(peersAt('new')), 'new'));
+    await expectSettled(sites);
+  });
+
+  it('if all swap their addresses', async () => {
+    await using sites = await Sites.form();
+    await sites.stop(...Object.values(sites.members));
+    const peers = [...'bca'].map((other, i) => ({ ...at('live', other), id: 'abc'[i]! }));
+    for (const { id, address } of peers) await sites.restart(id, { ...listing(peers), address });
+    await sites.expectUnharmed();
+    await until(() => storedBy(sites.members.a!).join() === 'b.live,c.live,a.live', { withinMs: 15_000 });
+  });
+
+  it('if the only member moves', async () => {
+    await using sites = await Sites.form('a');
+    await sites.restart('a', listing([at('new', 'a')]), 'new');
+    await expectSettled(sites);
+  });
 });
 
 it.each([
-  ['corrected peers', peersWith('b')],
-  ['no peers', []],
-  ['only itself in peers', [at('new', 'b')]],
-  ['peers that leave out the leader', [at('new', 'b'), at('live', 'c')]],
-  ['a wrong address for the leader in peers', peersWith('ab')],
-])('a member moves with %s, and the others are not restarted', async (_, peers) => {
+  ['corrected peers', { peers: peersWith('b') }],
+  ['no peers', { peers: [] }],
+  ['only itself in peers', { peers: [at('new', 'b')] }],
+  ['wrong addresses in peers', { peers: peersAt('new') }],
+  ['join', { peers: [], join: joinOf(peersWith('b')) }],
+])('a member that moves with %s waits for the one command that both sides name', async (_, settings) => {
   await using sites = await Sites.form();
-  await sites.restart('b', { peers }, 'new');
-  await sites.expectUnharmed();
+  const { node } = await sites.restart('b', settings, 'new');
+  expect(await sites.write(sites.members.b!, 20_000)).toBe(false);
+  expect(node.why()).toContain("If b has moved, run updateNode('b', 'b.new', 7000) on another member");
+  for (let i = 0; i < 12; i++) {
+    for (const id of 'ac') expect(sites.members[id]!.node.why()).toContain("run updateNode('b', 'b.new', 7000).");
+    await after(370);
+  }
+  await sites.members.c!.node.updateNode('b', 'b.new', 7000);
+  await expectSettled(sites);
+  await after(2_000);
+  for (const { node } of Object.values(sites.members)) expect(node.why()).not.toContain('Warning');
 });
 
-/** Long ago, d has replaced c, and `peers` still names the initial members. */
-async function withLaterMember() {
-  const sites = await Sites.form();
-  await sites.start('live', 'd', { peers: [] });
-  await sites.members.a!.node.addNode('d', 'd.live', 7000);
-  await sites.members.a!.node.removeNode('c');
-  await sites.stop(sites.members.c!);
-  delete sites.members.c;
-  await after(20_000);
-  return sites;
-}
-
-it('a moved member is found by a later member that its peers leave out, while the third is down', async () => {
-  await using sites = await withLaterMember();
-  await sites.stop(sites.members.a!);
-  await sites.untilAllWrite([await sites.restart('b', { peers: peersWith('b') }, 'new'), sites.members.d!]);
+it('a moved member whose settings have its old address says so', async () => {
+  await using sites = await Sites.form();
+  const { node } = await sites.restart('b', {}, 'new');
+  await after(5_000);
+  expect(node.why()).toContain('If b is not at b.live:7000, correct its settings');
 });
 
-it('so it is if the later member was down until the new address had been stored', async () => {
-  await using sites = await withLaterMember();
-  await sites.stop(sites.members.d!);
-  const b = await sites.restart('b', { peers: peersWith('b') }, 'new');
-  await until(() => b.node.configuration().configuration.members.some(({ address }) => address === 'b.new'));
-  await sites.stop(sites.members.a!);
-  await sites.untilAllWrite([await sites.restart('d'), b]);
+it('a member that is only down, or has other data, is not said to have moved', async () => {
+  await using sites = await Sites.form();
+  await sites.stop(sites.members.b!);
+  await after(5_000);
+  expect(sites.members.a!.node.why()).not.toContain('updateNode');
+  await sites.start('new', 'b', { peers: peersWith('b') });
+  await after(5_000);
+  expect(sites.members.a!.node.why()).not.toContain('updateNode');
+});
+
+it('the command has no address for a member that does not know its own', async () => {
+  await using sites = await Sites.form();
+  await sites.restart('b', { peers: [], advertised: '127.0.0.1' }, 'new');
+  await after(5_000);
+  for (const id of 'ab') expect(sites.members[id]!.node.why()).toContain("If b has moved, run updateNode('b')");
+});
+
+it('without a quorum for the command, both sides name the setting', async () => {
+  await using sites = await Sites.form('ab');
+  const { node } = await sites.restart('b', { peers: [] }, 'new');
+  await after(10_000);
+  expect(node.why()).toContain('if the others have no leader, restart a with b.new:7000 in join or peers');
+  expect(sites.members.a!.node.why()).toMatch(/runs as b at b.new:7000.*restart a with its new address in peers/);
+  await sites.restart('a', { peers: [at('live', 'a'), at('new', 'b')] });
+  await expectSettled(sites);
 });
 
 it('members without peers move one after the other, each as soon as the one before serves', async () => {
   await using sites = await Sites.form();
-  for (const id of 'abcab') {
-    const site = `${sites.members[id]!.site}-next`;
-    await sites.untilAllWrite([await sites.restart(id, { peers: [] }, site)]);
-    await after(100);
+  for (const [id, other] of ['ab', 'bc', 'ca', 'ab', 'bc']) {
+    const moved = await sites.restart(id, { peers: [] }, `${sites.members[id]!.site}-next`);
+    await sites.untilAllWrite([sites.members[other]!]);
+    await sites.members[other]!.node.updateNode(id, at(moved.site, id).address);
+    await sites.untilAllWrite([moved]);
   }
-  await sites.expectUnharmed();
+  await expectSettled(sites);
 });
 
-it('a member finds its moved leader where another member follows it', async () => {
+it('members that have moved together store their addresses without waiting for the regular probes', async () => {
+  await using sites = await Sites.form();
+  await Promise.all([...'abc'].map((id) => sites.restart(id, { peers: peersAt('new') }, 'new')));
+  await sites.untilAllWrite();
+  await after(2_000);
+  expect(storedBy(sites.members.a!)).toEqual(['a.new', 'b.new', 'c.new']);
+});
+
+it('a probe gives a member of 0.14.0 no address to follow, until that member has answered', async () => {
+  await using sites = await Sites.form();
+  const stated = new Set<string>();
+  sites.network.onSend = (from, _, message) => {
+    if (from === 'b.new' && 'method' in message && message.method === 'identify') {
+      stated.add(JSON.parse(message.body).address);
+    }
+  };
+  await sites.restart('b', { peers: peersWith('b') }, 'new');
+  await after(10_000);
+  expect([...stated]).toEqual(['']);
+  await sites.members.a!.node.updateNode('b', 'b.new');
+  await after(15_000);
+  expect([...stated]).toEqual(['', 'b.new']);
+});
+
+it('a member that has missed the move of its leader finds it where another member follows it', async () => {
   await using sites = await Sites.form();
   await sites.stop(sites.members.c!);
-  await sites.restart('a', { peers: peersWith('ac') }, 'new');
-  await sites.untilAllWrite([sites.members.a!]);
+  await sites.restart('b', { peers: peersWith('a') });
+  await sites.untilAllWrite([await sites.restart('a', { peers: peersWith('a') }, 'new')]);
   await sites.members.a!.node.transferLeadership('a');
-  // Only probes could tell c the address.
-  sites.network.drops = (from, to, message) =>
-    from === 'a.new' && to === 'c.live' && 'body' in message && message.body.includes('"address":"a.new"');
   await sites.restart('c');
-  await sites.expectUnharmed();
+  await expectSettled(sites);
   expect(sites.members.a!.node.isLeader).toBe(true);
 });
 
@@ -86,7 +162,10 @@ it.each([
     await sites.start('live', id, {});
     await node.addNode(id, `${id}.live`, 7000);
   }
-  await sites.untilAllWrite([await sites.restart('d'), await sites.restart('e', {}, 'new')]);
+  await sites.untilAllWrite([await sites.restart('d')]);
+  await sites.restart('e', {}, 'new');
+  await node.updateNode('e', 'e.new');
+  await sites.untilAllWrite();
   await sites.stop(sites.members.d!);
   await after(3_000);
   await Promise.all([node.replaceNode('d', 'd.new'), sites.start('new', 'd', {})]);
@@ -98,25 +177,20 @@ it.each([
   }
 });
 
-it('a moved member whose peers are all wrong names the entries', async () => {
-  await using sites = await Sites.form();
-  const { node } = await sites.restart('b', { peers: peersAt('new') }, 'new');
-  await after(5_000);
-  expect(node.why()).toContain('where peers lists a at a.new:7000 and peers lists c at c.new:7000');
-});
-
 it.each(['b', 'abc'])('%s return at new addresses in the registry', async (moved) => {
   await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
   await Promise.all([...moved].map((id) => sites.restart(id, {}, 'new')));
-  await sites.expectUnharmed();
+  await expectSettled(sites);
 });
 
-it('a member returns at a new address while the registry is down', async () => {
+it('while the registry is down, a member returns at a new address with the command', async () => {
   await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
   const fail = () => Promise.reject(new Error('the registry is down'));
   const discovery = { ...memoryDiscovery({ registry: new MemoryRegistry() }), getNodes: fail, register: fail };
   await sites.restart('b', { discovery }, 'new');
-  await sites.expectUnharmed();
+  expect(await sites.write(sites.members.b!, 10_000)).toBe(false);
+  await sites.members.a!.node.updateNode('b', 'b.new');
+  await expectSettled(sites);
 });
 
 it('all restart behind NAT, over links of 200 ms', async () => {
@@ -171,28 +245,20 @@ it.each(['added', 'added while its leader crashes', 'replaced'])(
   },
 );
 
-it('a member whose registry has not responded yet does not say that the registry lacks the others', async () => {
-  await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
-  const getNodes = () => after(30_000).then(() => []);
-  const discovery = { ...memoryDiscovery({ registry: new MemoryRegistry() }), getNodes };
-  const { node } = await sites.restart('b', { discovery }, 'new');
-  await after(4_000);
-  expect(node.why()).toContain('gets no answer');
-  expect(node.why()).not.toContain('does not list');
-});
-
-it('a learner that the moved voters do not list is named by the leader, and returns once they do', async () => {
+it('a member that has missed every move names the setting that brings it back, and so does the leader', async () => {
   await using sites = await Sites.form();
   await sites.start('live', 'd', { peers: [] });
   await sites.members.a!.node.addNode('d', 'd.live', 7000, { learner: true });
   await after(3_000);
-  const moveWith = (peers) => Promise.all([...'abc'].map((id) => sites.restart(id, { peers }, 'new')));
-  await moveWith(peersAt('new'));
+  await Promise.all([...'abc'].map((id) => sites.restart(id, { peers: peersAt('new') }, 'new')));
   await after(15_000);
   const leader = Object.values(sites.members).find(({ node }) => node.isLeader)!;
-  expect(leader.node.why()).toContain('member d is not listed in peers');
-  await moveWith([...peersAt('new'), at('live', 'd')]);
-  await sites.expectUnharmed();
+  expect(leader.node.why()).toContain(`d missed a move of ${leader.id}, restart d with ${leader.id}.new:7000 in join or peers`);
+  expect(sites.members.d!.node.why()).toMatch(
+    /runs as a at a.new:7000.*restart d with its new address in join or peers/,
+  );
+  await sites.restart('d', { join: joinOf([...peersAt('new'), at('live', 'd')]) });
+  await expectSettled(sites);
 });
 
 it('a member is replaced a moment after its promotion', async () => {
@@ -225,23 +291,6 @@ it('a member that has missed the addition of its leader catches up', async () =>
   await sites.restart('c');
   await sites.expectUnharmed();
   expect(d.node.isLeader).toBe(true);
-});
-
-it('a member without peers moves, and the others restart just before they would have found it', async () => {
-  await using sites = await Sites.form();
-  const moved = await sites.restart('b', { peers: [] }, 'new');
-  await after(1_900);
-  await Promise.all([sites.restart('a'), sites.restart('c')]);
-  expect(await sites.untilAllWrite([moved], 70_000)).toBeGreaterThan(60_000);
-  await sites.expectUnharmed();
-});
-
-it('a member moves, and the others restart at once with their old peers', async () => {
-  await using sites = await Sites.form();
-  await sites.restart('b', { peers: peersWith('b') }, 'new');
-  await after(500);
-  await Promise.all([sites.restart('a'), sites.restart('c')]);
-  await sites.expectUnharmed();
 });
 
 it(
@@ -288,41 +337,20 @@ it('the volume of a member that is cut off moves, and its old process takes no p
   await using sites = await Sites.form();
   const old = sites.members.b!;
   sites.network.isCut = (from, to) => [from, to].includes('b.live');
-  await sites.untilAllWrite([await sites.copy('b', { peers: peersWith('b') }, 'new')]);
+  const moved = await sites.copy('b', { peers: peersWith('b') }, 'new');
+  await sites.members.a!.node.updateNode('b', 'b.new');
+  await sites.untilAllWrite([moved]);
   sites.network.isCut = () => false;
   await expect(old.node.read(null, { timeoutMs: 5_000 })).rejects.toThrow();
   await sites.expectUnharmed();
 });
 
-/** The replacement of b starts while b still runs. Then b stops. */
-async function overlap(sites: Sites) {
+it('a replacement that has run beside its member needs the same command', async () => {
+  await using sites = await Sites.form();
   const old = sites.members.b!;
-  const replacement = await sites.copy('b', { peers: peersWith('b') }, 'new');
+  await sites.copy('b', { peers: peersWith('b') }, 'new');
   await after(3_000);
   await sites.stop(old);
-  return replacement;
-}
-
-it('a replacement that has run beside its member waits, and both sides name the step', async () => {
-  await using sites = await Sites.form();
-  const { node } = await overlap(sites);
-  await after(120_000);
-  expect(node.why()).toContain("stop its former process, then restart this one, or run updateNode('b')");
-  expect(sites.members.a!.node.why()).toMatch(/ignores the process that runs as b at b.new:7000.*restart that process/);
-});
-
-it('updateNode ends that wait', async () => {
-  await using sites = await Sites.form();
-  await overlap(sites);
   await sites.members.a!.node.updateNode('b', 'b.new');
-  await sites.expectUnharmed();
-});
-
-it.each(['', 'ac'])('a restart of the replacement ends that wait (restarted before: %s)', async (others) => {
-  await using sites = await Sites.form();
-  await overlap(sites);
-  for (const id of others) await sites.restart(id);
-  await after(5_000);
-  await sites.restart('b');
-  await sites.expectUnharmed();
+  await expectSettled(sites);
 });

@@ -14,6 +14,7 @@ async function restart(cluster: RandomSites, id: string, { moves = false } = {})
   await cluster.pause();
   if (moves) cluster.relocate(id);
   await cluster.start(id);
+  if (moves) await cluster.announce(id);
 }
 
 const grow =
@@ -28,7 +29,9 @@ const steps: Record<string, Step> = {
   join: grow('join'),
   addNode: grow('addNode'),
   restart: (cluster) => restart(cluster, cluster.up[0]!),
-  move: (cluster) => restart(cluster, cluster.up[0]!, { moves: true }),
+  async move(cluster) {
+    if (cluster.hasSpare) await restart(cluster, cluster.up[0]!, { moves: true });
+  },
   async deploy(cluster) {
     for (const id of cluster.up) await restart(cluster, id);
   },
@@ -83,7 +86,5 @@ it.each(seeds.map((seed) => [setups[seed % setups.length]!, seed] as const))(
       throw new Error([`after ${done.join(', ')}:`, ...reasons].join('\n'), { cause });
     }
     await cluster.sites.expectUnharmed();
-    const warnings = cluster.ids.flatMap((id) => cluster.nodeOf(id).clusterInfo().warnings ?? []);
-    expect(warnings.filter(({ kind }) => kind === 'notListed')).toEqual([]);
   },
 );

@@ -24,6 +24,7 @@ const settingsOfCopies: Record<string, (id: string, ids: string) => Settings> = 
   'its own peers': () => ({ peers: peersAt('copy') }),
   'only the copies in peers': (_, ids) => ({ peers: peersAt('copy', ids) }),
   'no peers': () => ({ peers: [] }),
+  'its own join list': () => ({ join: peersAt('copy').map(({ address }) => `${address}:7000`) }),
 };
 
 describe('the original is not harmed, also while it is deployed', () => {
@@ -50,49 +51,27 @@ describe('the original is not harmed, also while it is deployed', () => {
   });
 });
 
-describe("a clone in the original's registry", () => {
-  async function cloned(ids: string) {
-    const settings = { registry: new MemoryRegistry(), bootstrapExpect: 3 };
-    const sites = await Sites.form('abc', settings);
-    // A clone renews its registration, which its original has removed on stopping.
-    const remove = settings.registry.remove.bind(settings.registry);
-    settings.registry.remove = (id) => (ids.includes(id) ? settings.registry.put(at('copy', id)) : remove(id));
-    return { sites, settings, copies: await Promise.all([...ids].map((id) => sites.copy(id, settings))) };
-  }
-
-  it.each(['a', 'b', 'ab'])('does not take over during a deploy (clones of %s)', async (ids) => {
-    const { sites, copies } = await cloned(ids);
-    await using _ = sites;
-    await after(10_000);
-    await deploy(sites, copies);
+it.each(Object.entries(settingsOfCopies))(
+  'a clone of a stopped member, with %s, never takes its place',
+  async (_, settingsOf) => {
+    await using sites = await Sites.form();
+    const storage = await copyOf(sites.members.c!.storage);
+    await sites.stop(sites.members.c!);
+    const clone = await sites.start('copy', 'c', { ...settingsOf('c', 'c'), storage });
+    expect(await sites.write(clone, 15_000)).toBe(false);
+    await Promise.all([sites.restart('a'), sites.restart('b')]);
+    expect(await sites.write(clone, 15_000)).toBe(false);
+    await sites.restart('c');
     await sites.expectUnharmed();
-  });
+  },
+);
 
-  it('does not take over while the others restart before its original', async () => {
-    const { sites } = await cloned('a');
-    await using _ = sites;
-    await after(10_000);
-    await sites.stop(...Object.values(sites.members));
-    await Promise.all([sites.restart('b'), sites.restart('c')]);
-    await after(90_000);
-    await sites.restart('a');
-    await sites.expectUnharmed();
-  });
-
-  it('is not recorded by a member that was added after it', variant, async () => {
-    const { sites, settings, copies } = await cloned('a');
-    await using _ = sites;
-    await after(5_000);
-    await sites.members.b!.node.transferLeadership('b');
-    await sites.start('live', 'd', { ...settings, autoJoin: false });
-    await sites.members.b!.node.addNode('d', 'd.live', 7000);
-    await after(5_000);
-    await sites.stop(sites.members.a!);
-    await sites.restart('d');
-    await sites.write(copies[0]!, 20_000);
-    await sites.restart('a');
-    await sites.expectUnharmed();
-  });
+it("a clone in the original's registry is not dialled while its original runs", async () => {
+  const settings = { registry: new MemoryRegistry(), bootstrapExpect: 3 };
+  await using sites = await Sites.form('abc', settings);
+  const clone = await sites.copy('a', settings);
+  expect(await sites.write(clone, 20_000)).toBe(false);
+  await sites.expectUnharmed();
 });
 
 it('a forgotten copy does not take over during a long reboot', async () => {
@@ -297,13 +276,13 @@ it('a member of a test system does not take the place of a member that the origi
 
 it('a learner does not turn back to a leader that keeps running after its data have moved', async () => {
   await using sites = await Sites.form();
-  const d = await sites.start('other', 'd', { peers: [] });
+  await sites.start('other', 'd', { peers: [] });
   await sites.members.a!.node.addNode('d', 'd.other', 7000, { learner: true });
   await after(3_000);
   sites.network.isCut = (from, to) => from.endsWith('live') !== to.endsWith('live');
   const peers = [...peersAt('new'), at('other', 'd')];
   await Promise.all([...'abc'].map((id) => sites.copy(id, { peers }, 'new')));
-  await sites.untilAllWrite([d], 90_000);
+  await sites.untilAllWrite([await sites.restart('d', { peers })], 90_000);
   await after(20_000);
   sites.network.isCut = () => false;
   await after(12_000);
@@ -333,6 +312,8 @@ it('a member moves while a copy of it waits', async () => {
   await sites.copy('a', { peers: [] });
   await after(5_000);
   await sites.restart('a', { peers: [at('new', 'a'), ...peersAt('live', 'bc')] }, 'new');
+  await sites.untilAllWrite([sites.members.b!]);
+  await sites.members.b!.node.updateNode('a', 'a.new');
   await sites.expectUnharmed();
 });
 

@@ -37,6 +37,7 @@ function start(options = {}) {
       transport: { addPeer: ({ address }) => state.dialled.push(address), removePeer: () => {} },
       underlyingTransport: { send: (_, message) => state.sent.push(message) },
       contacts: () => [],
+      joinPlaces: () => [],
       ownAddress: () => addressOf('a'),
       heldStart: () => null,
       onAnswer: () => {},

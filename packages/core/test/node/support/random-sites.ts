@@ -76,6 +76,14 @@ export class RandomSites {
     this.siteOf[id] = `site${++this.moves}`;
   }
 
+  /** The operator's command for a member that has started at a new address. A registry needs none. */
+  async announce(id: string): Promise<void> {
+    if (this.registry !== null) return;
+    const asked = this.up.find((other) => other !== id)!;
+    await this.sites.untilAllWrite([this.sites.members[asked]!], 90_000);
+    await this.nodeOf(asked).updateNode(id, this.addressOf(id), port);
+  }
+
   async grow(how: 'join' | 'addNode'): Promise<void> {
     const id = String.fromCharCode('a'.charCodeAt(0) + Object.keys(this.siteOf).length);
     const [asked] = this.up;

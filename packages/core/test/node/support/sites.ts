@@ -19,6 +19,8 @@ export const at = (site: string, id: string) => ({ id, address: `${id}.${site}`,
 export const peersAt = (site: string, ids = 'abc') => [...ids].map((id) => at(site, id));
 
 export interface Settings extends Partial<RaftNodeOptions<string, number, null, string[]>> {
+  /** Default: that of its id on its site. */
+  readonly address?: string;
   readonly advertised?: string;
   readonly registry?: MemoryRegistry;
 }
@@ -73,7 +75,7 @@ export class Sites {
   }
 
   async start(site: string, id: string, settings: Settings): Promise<Host> {
-    const { advertised, registry, storage = memoryStorage(), ...options } = settings;
+    const { address = at(site, id).address, advertised, registry, storage = memoryStorage(), ...options } = settings;
     const lines: Line[] = [];
     const node = new RaftNode<string, number, null, string[]>({
       nodeId: id,
@@ -82,7 +84,7 @@ export class Sites {
       logger: recordingLogger(lines),
       stateMachine: new List(),
       storage,
-      transport: this.network.transport(at(site, id).address, advertised),
+      transport: this.network.transport(address, advertised),
       ...(registry && { discovery: memoryDiscovery({ registry }) }),
       ...options,
     });

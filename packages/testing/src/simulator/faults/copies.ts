@@ -3,7 +3,6 @@ import { Clone } from '../clone.js';
 import { inspect } from '../engine/inspect.js';
 import type { Rng } from '../engine/random.js';
 import type { Host } from '../model.js';
-import { isAt } from '../moves.js';
 import type { Command } from '../workload/objects.js';
 import type { FaultContext, FaultKind } from './kind.js';
 
@@ -12,7 +11,7 @@ const lingerMs = 60_000;
 const writeEveryMs = 1_000;
 
 /**
- * Clones of running members start at other addresses, take writes, and are stopped again:
+ * Clones of members start at other addresses, take writes, and are stopped again:
  *
  * - one clone with the settings of its original;
  * - one clone with its own address in `peers`, which looks like a move;
@@ -48,10 +47,14 @@ function startClone(context: FaultContext, original: Host, generation: number, f
   const clone = new Clone(original, generation);
   const { peers } = original.run!;
   clone.peers = rng.chance(0.5) ? peers : peers.map((peer) => (peer.id === clone.id ? clone.address : peer));
-  const listed = clone.peers.find(({ id }) => id === clone.id);
-  run(context, clone, listed === undefined || isAt(listed, clone), forMs);
+  // Whether its original has stopped before or after the clone starts must not matter.
+  if (rng.chance(0.3)) {
+    original.crash('before its clone starts');
+    original.startLater(rng.scaled(2_000, 20_000));
+  }
+  run(context, clone, forMs);
   if (rng.chance(0.5)) return;
-  // The members now look for the original, and one that restarts has never seen the two run side by side.
+  // The members now look for the original.
   after(rng.between(0, forMs), () => {
     const stopped = rng.chance(0.5) ? [original] : [original, rng.pick(world.hosts)];
     if (world.phase !== 'safety') return;
@@ -69,7 +72,7 @@ function startTestSystem(context: FaultContext, originals: readonly Host[], gene
   const chosen = someOf(originals, rng);
   for (const clone of all.filter(({ id }) => chosen.some((host) => host.id === id))) {
     clone.peers = peers;
-    run(context, clone, false, forMs);
+    run(context, clone, forMs);
   }
 }
 
@@ -79,9 +82,9 @@ function someOf(hosts: readonly Host[], rng: Rng): Host[] {
   return hosts.filter((host) => host === first || rng.chance(0.7));
 }
 
-function run({ world, rng, after }: FaultContext, clone: Clone, looksMoved: boolean, forMs: number): void {
+function run({ world, rng, after }: FaultContext, clone: Clone, forMs: number): void {
   world.coverage.clones++;
-  world.clones.add(clone, { looksMoved });
+  world.clones.add(clone);
   world.trace.line(clone.name, () => `has the peers ${clone.peers.map(({ address }) => address).join() || 'none'}`);
   clone.start();
   for (let atMs = rng.between(0, writeEveryMs); atMs < forMs; atMs += writeEveryMs) after(atMs, () => write(clone));

@@ -238,7 +238,7 @@ export class SimulatedNetwork implements Network {
     world.trace.mix(1, host.number, from.host.number * 32 + message.type.length);
     host.enter(run, () => {
       world.trace.line(host.name, () => `← ${from.host.name} ${describe(message)}`);
-      if (!host.isClone) world.clones.receiving(endpoint, from.host, sender.incarnation, message, sentAt);
+      if (!host.isClone) world.clones.heard(from.host, sender.incarnation);
       host.watch.deliveries.receiving(run, sender.id, message, () => endpoint.context?.onMessage(sender, message));
     });
   }

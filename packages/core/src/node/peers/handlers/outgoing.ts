@@ -3,7 +3,6 @@
  * this id. So a copy of a member's data that runs elsewhere gets none, and the original cluster never records its boot.
  */
 import type { Message } from '@raft/base';
-import { lossReason } from '../rules/advice.js';
 import { followsAnother, isSilent } from '../rules/answers.js';
 import { canWait, isHarmless } from '../rules/messages.js';
 import { never } from '../state/link.js';
@@ -38,6 +37,6 @@ export function expireHeld(table: PeerTable, peer: Peer, now: number): void {
   } else if (peer.held !== null && now - peer.held.since >= patienceMs) {
     peer.held = null;
     peer.isGivenUp = true;
-    table.node.onLost(peer.id, lossReason(table, peer));
+    table.node.onLost(peer.id, 'it has not confirmed that it dials this process');
   }
 }

@@ -2,22 +2,16 @@ import { release15 } from '@raft/base/helpers';
 import { type PeerIdentity, parseBootId } from '../../../consensus/state/peer-identity.js';
 import { originOf } from '../../loop/own-cluster.js';
 import type { ProbeReport, ProbeRequest } from '../../loop/peer-payloads.js';
-import { avoidCopy, noteStatedPlace } from '../rules/addresses.js';
-import { activeProcess, judgeProcess } from '../rules/copies.js';
-import { placeStatedIn } from '../rules/listings.js';
+import { skipToPlace } from '../rules/addresses.js';
+import { activeProcess, notePlace } from '../rules/processes.js';
 import type { PeerTable } from '../state/peer-table.js';
-import { sendExtraProbe } from './probes.js';
 
-/** Judges the process that has sent a probe, and the address that it states. The response goes to the dialled address. */
+/** The response goes to the dialled address, wherever the requester says it is. */
 export function handleProbe(table: PeerTable, from: PeerIdentity, request: ProbeRequest): ProbeReport {
   const peer = table.of(from.id);
-  const place = placeStatedIn(table, from.id, request);
-  const isCopy = judgeProcess(table, peer, from.life, place, request);
-  noteStatedPlace(table, from, place, isCopy);
-  // This node may have dialled the copy before it heard from it. The response must not go there.
-  if (isCopy && (!peer.hasAnswered || activeProcess(peer)?.life === from.life)) avoidCopy(table, peer);
-  // The requester gets no answers. If the dialled process gives one now, there are two.
-  if (request.waitedMs !== undefined && !isCopy && peer.hasAnswered) sendExtraProbe(table, peer);
+  const place = request.at ?? request;
+  notePlace(peer, from.life, place);
+  skipToPlace(table, peer, from.life, place);
   return reportFor(table, from, request);
 }
 

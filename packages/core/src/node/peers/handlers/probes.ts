@@ -2,21 +2,13 @@
 import type { Message } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
 import { originOf } from '../../loop/own-cluster.js';
-import type { Place, ProbeReport, StatedAddress } from '../../loop/peer-payloads.js';
-import { avoidCopy, isOnlyHint } from '../rules/addresses.js';
+import type { Place, ProbeReport, ProbeRequest } from '../../loop/peer-payloads.js';
+import { isOnlyHint, leaveWrongPlace } from '../rules/addresses.js';
 import { supersededAdvice } from '../rules/advice.js';
-import {
-  doubtersOf,
-  followsAnother,
-  isAnswer,
-  isOfOtherCluster,
-  noteAwareness,
-  noteData,
-  waitFor,
-} from '../rules/answers.js';
-import { noteOtherCluster } from '../rules/copies.js';
-import { disguiseFor, nowhere } from '../rules/listings.js';
+import { doubtersOf, followsAnother, isAnswer, isOfOtherCluster, noteAwareness, noteData } from '../rules/answers.js';
+import { isAmong, nowhere } from '../rules/listings.js';
 import { binds } from '../rules/messages.js';
+import { noteOtherCluster } from '../rules/processes.js';
 import type { Peer } from '../state/peer.js';
 import type { PeerTable } from '../state/peer-table.js';
 
@@ -34,15 +26,17 @@ export function pollProbes(table: PeerTable, now: number): void {
   }
 }
 
-/** A regular probe states this node's address, if the peer may know it. `then` runs when the response has arrived. */
+/** A regular probe says where this node is. `then` runs when the response has arrived. */
 export function sendProbe(table: PeerTable, peer: Peer, then?: () => void): void {
   peer.askedAt = table.node.clock.now();
-  ask(table, peer, disguiseFor(table, peer) ?? table.node.ownAddress(), then);
+  const at = table.node.ownAddress();
+  // A member of 0.14.0 would follow a copy to that address. It gets it only if it dials this process, or shares its registry.
+  const isKnown = peer.hasAnswered ? peer.unawareness === null : isRegisteredAsDialled(table, peer);
+  ask(table, peer, { ...(isKnown ? at : nowhere), at }, then);
 }
 
-/** An extra probe states no address, so it does not change where the peer dials this node. */
-export function sendExtraProbe(table: PeerTable, peer: Peer): void {
-  ask(table, peer, nowhere);
+function isRegisteredAsDialled({ registry }: PeerTable, { id, dialled }: Peer): boolean {
+  return dialled !== null && isAmong(dialled, [registry?.find(id)]);
 }
 
 /** Sends an extra probe because a message waits, at most twice in a heartbeat interval. */
@@ -51,7 +45,7 @@ export function hurry(table: PeerTable, peer: Peer): void {
   const now = clock.now();
   if (now - peer.hurriedAt < options.heartbeatIntervalMs / 2) return;
   peer.hurriedAt = now;
-  sendExtraProbe(table, peer);
+  ask(table, peer, nowhere);
 }
 
 /** Sends a message that need not wait for an answer. A member with another leader gets a probe instead of one that binds it. */
@@ -68,7 +62,7 @@ export function release(table: PeerTable, peer: Peer): void {
   if (held !== null && peer.hasAnswered) for (const message of held.messages) pass(table, peer, message);
 }
 
-function ask(table: PeerTable, asked: Peer, stated: StatedAddress, then?: () => void): void {
+function ask(table: PeerTable, asked: Peer, request: ProbeRequest, then?: () => void): void {
   const { peerRpc, clock, logger } = table.node;
   const { id, dialled: place } = asked;
   const sentAt = clock.now();
@@ -82,7 +76,7 @@ function ask(table: PeerTable, asked: Peer, stated: StatedAddress, then?: () => 
     then?.();
   };
   // Only a release that knows no probes responds with an error.
-  peerRpc.ask(id, 'identify', { ...stated, ...waitFor(table, asked) }, responded, () => responded(null));
+  peerRpc.ask(id, 'identify', request, responded, () => responded(null));
 }
 
 /** `place` is where the peer was dialled when the probe left. */
@@ -92,7 +86,7 @@ function handleReport(table: PeerTable, peer: Peer, report: ProbeReport, place: 
   if (place !== null && isOfOtherCluster(table, report) && isOnlyHint(table, peer, place)) {
     noteOtherCluster(peer, place);
     peer.forgetReport('a node of another cluster runs under its id');
-    avoidCopy(table, peer);
+    leaveWrongPlace(table, peer);
     return;
   }
   peer.silence = null;
@@ -101,7 +95,7 @@ function handleReport(table: PeerTable, peer: Peer, report: ProbeReport, place: 
     handleAnswer(table, peer, place, tookMs);
   } else {
     // Their reports may be out of date.
-    for (const doubter of doubtersOf(table, peer)) if (doubter.hasAnswered) sendExtraProbe(table, doubter);
+    for (const doubter of doubtersOf(table, peer)) if (doubter.hasAnswered) ask(table, doubter, nowhere);
   }
   // A member's answer may have come before the report that speaks against it.
   for (const other of report.unanswered.map((id) => table.of(id))) {
@@ -116,7 +110,6 @@ function handleAnswer(table: PeerTable, peer: Peer, place: Place, tookMs: number
   if (peer.awaitsAnswer) table.node.onAnswer(peer.id, tookMs);
   if (peer.dialled !== null) peer.answeredAt = place;
   if (!peer.hasAnswered) return;
-  peer.stated = null;
   // The transport has not seen that loss, and so does not report its end.
   if (peer.isGivenUp) table.openLink(peer.id).endOutage();
   peer.isGivenUp = false;

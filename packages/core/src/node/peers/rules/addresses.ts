@@ -1,25 +1,20 @@
 /**
- * Chooses where each peer is dialled. A member is dialled at its stored address first. If it is unreachable there, the
- * addresses from the registry, `peers`, its followers and itself are tried in rotation.
+ * Chooses where each peer is dialled. A member is dialled at its stored address first. If it is unreachable there, the other
+ * addresses that an operator has given are tried in rotation. What a process says of itself adds none, because a copy of a
+ * member's data would say the same as a member that has moved.
  */
 import type { PeerAddress } from '@raft/base';
-import type { PeerIdentity } from '../../../consensus/state/peer-identity.js';
 import { memberOf } from '../../../log/configuration.js';
-import { isAddress, isDialable } from '../../../log/member-checks.js';
 import { isSamePlace } from '../../../log/places.js';
-import { isLoopback } from '../../../util/loopback.js';
 import type { Place } from '../../loop/peer-payloads.js';
 import type { Peer } from '../state/peer.js';
 import type { PeerTable } from '../state/peer-table.js';
-import { heardCopy } from './copies.js';
 import { configuredPlace, followedPlaces, isAmong } from './listings.js';
+import { activeProcess, foreignProcess } from './processes.js';
 
 /** How long an address is tried before the next one, since connecting may take a while. */
 const attemptMs = 3_000;
-/**
- * How long an address from `peers` or from the member itself is tried. It is shorter, because a member that was only
- * down returns at its stored address.
- */
+/** How long an address from the settings is tried. It is shorter, because a member that was only down returns at its stored one. */
 const hintAttemptMs = 1_000;
 
 /** Dials the members of the active configuration, and the other nodes in `listed`, where a later entry wins. */
@@ -42,49 +37,33 @@ export function dialAll(table: PeerTable, listed: readonly PeerAddress[]): void 
   }
 }
 
-/** The peer is unreachable. It may have moved, or the registry or `peers` may be wrong. */
+/** The peer is unreachable. It may have moved, or the registry or the settings may be wrong. */
 export function tryNextPlace(table: PeerTable, peer: Peer): void {
-  const { options, clock } = table.node;
-  const { dialled, stated } = peer;
-  const now = clock.now();
+  const { dialled } = peer;
   // A change of address drops the queued messages, which is also reported as unreachable. So each address is kept for
   // a minimum time.
-  if (dialled === null || now < peer.triedUntil || isThere(table, peer)) return;
-  const isStatedDue = stated !== null && now - stated.since >= options.electionTimeoutMinMs;
-  const all = [...candidates(table, peer), ...(isStatedDue ? [stated.place] : [])];
+  if (dialled === null || table.node.clock.now() < peer.triedUntil || isThere(table, peer)) return;
+  const all = candidates(table, peer);
   const places = all.filter((place, i) => !isAmong(place, all.slice(0, i)));
   const next = places[(places.findIndex((place) => isSamePlace(place, dialled)) + 1) % places.length];
   if (next !== undefined && !isSamePlace(next, dialled)) tryPlace(table, peer, next);
 }
 
 /**
- * Handles the address that a peer reports for itself. The report is used only if the peer has the member's
- * incarnation (storage identity), and only while the member is unreachable.
+ * A process says that it is at `place`. If the member is missing and that address would be tried anyway, its turn is now:
+ * two members that have both moved could otherwise miss each other in every rotation.
  */
-export function noteStatedPlace(table: PeerTable, from: PeerIdentity, place: Place, isCopy: boolean): void {
-  const { id, incarnation, life } = from;
-  const { replica, clock } = table.node;
-  const peer = table.of(id);
-  const member = memberOf(replica.configuration, id);
-  if (peer.dialled === null || member === undefined || ![incarnation, ''].includes(member.incarnation)) return;
-  if (isThere(table, peer) || isSamePlace(place, peer.dialled)) peer.stated = null;
-  else if (isAmong(place, candidates(table, peer))) {
-    // Only once: the peer's own `peers` may be out of date, and would keep this node from the address that works.
-    if (peer.followedLife !== life) tryPlace(table, peer, place);
-    peer.followedLife = life;
-  } else if (isCopy) {
-    // A waiting copy must not undo the report of the member itself, which may have moved.
-    if (peer.stated?.life === life) peer.stated = null;
-  } else if (isAddress(place.address) && isDialable(place.address) && (!isLoopback(place) || isLoopback(member))) {
-    peer.stated = { life, place, since: peer.stated?.since ?? clock.now() };
-  }
+export function skipToPlace(table: PeerTable, peer: Peer, life: string, place: Place): void {
+  if (isAmong(place, [peer.dialled]) || isThere(table, peer) || !isAmong(place, candidates(table, peer))) return;
+  // Only once: the peer's own `peers` may be out of date, and would keep this node from the address that works.
+  if (peer.followedLife !== life) tryPlace(table, peer, place);
+  peer.followedLife = life;
 }
 
-/** Returns to the member's stored address, if the dialled one may be that of its copy. */
-export function avoidCopy(table: PeerTable, peer: Peer): void {
-  const { dialled, stored, stated } = peer;
-  if (dialled === null || stored === null) return;
-  if (!isAmong(dialled, [...candidates(table, peer), stated?.place])) tryPlace(table, peer, stored);
+/** Returns to the member's stored address, if the dialled one is no longer among its addresses. */
+export function leaveWrongPlace(table: PeerTable, peer: Peer): void {
+  const { dialled, stored } = peer;
+  if (dialled !== null && stored !== null && !isAmong(dialled, candidates(table, peer))) tryPlace(table, peer, stored);
 }
 
 /** Whether the peer is a member, and neither the membership nor `peers` has it at `place`. */
@@ -102,19 +81,31 @@ export function isThere({ node }: PeerTable, { link, stored, hasAnswered }: Peer
   return stored !== null && hasAnswered && now - (link?.outage?.since ?? now) < node.options.electionTimeoutMinMs;
 }
 
-function candidates(table: PeerTable, peer: Peer): Place[] {
+/** The addresses at which the member is looked for; none if it is no member. */
+export function candidates(table: PeerTable, peer: Peer): Place[] {
   if (peer.stored === null) return [];
-  const places = [peer.stored, registered(table, peer), configuredPlace(table, peer), ...followedPlaces(table, peer)];
-  return places.filter((place) => place !== undefined);
+  const foreign = foreignProcess(table, peer)?.place;
+  return [
+    peer.stored,
+    registered(table, peer),
+    configuredPlace(table, peer),
+    ...table.node.joinPlaces(peer.id).filter((place) => !isAmong(place, [foreign])),
+    ...followedPlaces(table, peer),
+    sourceOfReplay(table, peer),
+  ].filter((place) => place != null);
+}
+
+/** The member's address in the registry, unless a node of another cluster has put it there. */
+function registered(table: PeerTable, peer: Peer): Place | undefined {
+  return foreignProcess(table, peer) === undefined ? table.registry?.find(peer.id) : undefined;
 }
 
 /**
- * The member's address in the registry, unless a copy may have put it there. A node that has just started has yet to hear
- * the copies, which probe it once per election timeout.
+ * Where the leader is, while this node catches up: it may replay configurations from before the leader's move. That process
+ * sends entries only because this node has answered it before.
  */
-function registered(table: PeerTable, peer: Peer): Place | undefined {
-  const hasJustStarted = table.node.clock.now() - table.startedAt < table.node.options.electionTimeoutMinMs;
-  return hasJustStarted || heardCopy(table, peer) ? undefined : table.registry?.find(peer.id);
+function sourceOfReplay({ node: { replica } }: PeerTable, peer: Peer): Place | null | undefined {
+  return peer.id === replica.leader && replica.log.lastIndex < replica.leaderCommit ? activeProcess(peer)?.place : null;
 }
 
 /**

@@ -2,16 +2,14 @@
 import { memberOf } from '../../../log/configuration.js';
 import { sourceOf } from '../../../log/origin.js';
 import { originOf } from '../../loop/own-cluster.js';
-import type { Place, ProbeReport, ProbeWait } from '../../loop/peer-payloads.js';
+import type { Place, ProbeReport } from '../../loop/peer-payloads.js';
 import type { Peer } from '../state/peer.js';
 import type { PeerTable } from '../state/peer-table.js';
-import { activeProcess } from './copies.js';
 import { isAmong, isContradicted, listedPlaces } from './listings.js';
+import { activeProcess } from './processes.js';
 
 /** A distant member needs some round trips to connect in turn. */
 const silentAfterMs = 3_000;
-/** A connection that another process has closed is back sooner. */
-const reconnectMs = 2_000;
 /**
  * Two processes with one id close each other's connections, and addresses are tried in turn, so a shorter gap is no outage.
  * In a longer one, the member may have had a leader or a restart.
@@ -100,24 +98,14 @@ export function followsAnother(peer: Peer): boolean {
 /** The transport has connected to the peer. */
 export function noteConnection(peer: Peer, now: number): void {
   if (peer.dialled === null || !peer.awaitsAnswer) return;
-  const { since = now, closedAt = now, downMs = 0, isLogged = false } = peer.silence ?? {};
-  const gapMs = now - closedAt > reconnectMs ? now - closedAt : 0;
-  peer.silence = { since, place: peer.dialled, closedAt: Number.POSITIVE_INFINITY, downMs: downMs + gapMs, isLogged };
+  const { since = now, isLogged = false } = peer.silence ?? {};
+  peer.silence = { since, place: peer.dialled, closedAt: Number.POSITIVE_INFINITY, isLogged };
 }
 
 /** Whether the member has accepted connections for long, and has not answered. */
 export function isSilent({ silence }: Peer, now: number): boolean {
   if (silence === null) return false;
   return Math.min(now, silence.closedAt) - silence.since >= silentAfterMs && now - silence.closedAt < longestGapMs;
-}
-
-/** For a probe of the peer; empty if it has answered, or if no member keeps this node waiting. */
-export function waitFor(table: PeerTable, { hasAnswered, silence: own }: Peer): ProbeWait {
-  const silences = table.dialled.flatMap(({ silence }) => silence ?? []);
-  if (silences.length === 0 || hasAnswered) return {};
-  const now = table.node.clock.now();
-  const ignoredMs = silences.map(({ since, closedAt, downMs }) => Math.min(now, closedAt) - since - downMs);
-  return { ...(own && { waitedMs: Math.floor(now - own.since) }), ignoredMs: Math.round(Math.max(...ignoredMs)) };
 }
 
 /** Whether the member follows this node, or a process that knows this node. */

@@ -15,6 +15,8 @@ export interface PeersParts extends NodeContext {
   readonly underlyingTransport: Pick<Transport, 'send'>;
   /** The nodes that this one must dial to get into its cluster, besides the members, `peers` and the registry. */
   contacts(): readonly PeerAddress[];
+  /** The addresses of `join` at which the node has last been found. */
+  joinPlaces(id: string): readonly Place[];
   /** It throws until the transport has started. */
   ownAddress(): Place;
   heldStart(): PeerReport['held'];

@@ -11,17 +11,13 @@ export interface Process {
   heardAt: number;
   /** When it last sent anything but a probe, which only a process does that gets this node's messages. */
   activeAt: number;
-  /** For how long the members have ignored it, by its last probe. */
-  ignoredMs: number;
-  /** When that began. */
-  ignoredSince: number;
-  /** Why it counts as a copy; null if it does not. */
-  evidence: 'ranBeside' | 'otherCluster' | null;
-  /** The address that it has stated, if that was not the dialled one. */
-  elsewhere: Place | null;
+  /** Where its probes say it is. */
+  place: Place | null;
+  /** It has responded for another cluster. */
+  isOfOtherCluster: boolean;
 }
 
-/** A member accepts this node's connections but has not answered it, which is all that a copy sees of the members. */
+/** A member accepts this node's connections but has not answered it, which is all that a copy or a moved member sees of the others. */
 interface Silence {
   /** When the first connection was made. */
   readonly since: number;
@@ -29,8 +25,6 @@ interface Silence {
   readonly place: Place;
   /** When that connection was lost; Infinity while it is open. */
   closedAt: number;
-  /** The total time since then in which the member was down, and so could not answer. */
-  readonly downMs: number;
   isLogged: boolean;
 }
 
@@ -58,9 +52,7 @@ export class Peer {
   isCaller = false;
   /** Until when the dialled address is tried. */
   triedUntil = never;
-  /** The address that the member reports for itself while it is unreachable, and since when. */
-  stated: { readonly life: string; readonly place: Place; readonly since: number } | null = null;
-  /** The boot whose report has last changed the dialled address. */
+  /** The boot whose probe has last chosen among the member's addresses. */
   followedLife: string | null = null;
 
   /** Null unless it is a member. */
@@ -121,7 +113,6 @@ export class Peer {
   forgetAddresses(): void {
     this.dialled = null;
     this.stored = null;
-    this.stated = null;
     this.followedLife = null;
     this.answeredAt = null;
     this.wasMember = false;
