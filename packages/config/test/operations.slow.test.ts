@@ -16,6 +16,14 @@ it('advice names commands and configuration keys', () => {
   );
 });
 
+it.each([
+  ['10.0.1.2', '10.0.1.2:7000'],
+  ['fd00::2', '[fd00::2]:7000'],
+  ['myHost', 'myHost:7000'],
+])('advice keeps the address %s in its command', (address, place) => {
+  expect(forOperators(`run updateNode('n2', '${address}', 7000).`)).toBe(`run \`raft member update n2 ${place}\`.`);
+});
+
 it('every alert links to its own section of the runbook', () => {
   const anchorsOf = (page: string) =>
     read(`docs/guides/${page}`)

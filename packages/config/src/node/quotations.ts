@@ -2,8 +2,8 @@ import { forOperators as reword } from './operator-words.js';
 
 /** Where a message has an application's words. */
 const quotations = [
-  // A key or a name. The arguments in `removeNode('a')` and `{ consistency: 'local' }` belong to our advice.
-  /(?<!\S)'[^']*'(?! \})/,
+  // A key or a name. The arguments in `updateNode('a', 'host', 7000)` and `{ consistency: 'local' }` belong to our advice.
+  /(?<!\S)'[^']*'(?! \}|, \d+\))/,
   /(?<!\S)"[^"]*"/,
   // What a state machine has thrown, up to our advice.
   /the state machine failed.*?(?:\. The node has stopped|$)/,

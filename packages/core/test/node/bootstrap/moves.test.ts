@@ -253,7 +253,9 @@ it('a member that has missed every move names the setting that brings it back, a
   await Promise.all([...'abc'].map((id) => sites.restart(id, { peers: peersAt('new') }, 'new')));
   await after(15_000);
   const leader = Object.values(sites.members).find(({ node }) => node.isLeader)!;
-  expect(leader.node.why()).toContain(`d missed a move of ${leader.id}, restart d with ${leader.id}.new:7000 in join or peers`);
+  expect(leader.node.why()).toContain(
+    `d missed a move of ${leader.id}, restart d with ${leader.id}.new:7000 in join or peers`,
+  );
   expect(sites.members.d!.node.why()).toMatch(
     /runs as a at a.new:7000.*restart d with its new address in join or peers/,
   );

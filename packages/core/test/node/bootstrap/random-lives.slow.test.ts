@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { RandomSites, setups } from '../support/random-sites.js';
 

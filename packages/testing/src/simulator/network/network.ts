@@ -36,7 +36,6 @@ interface Envelope {
   readonly to: string;
   readonly address: string;
   readonly link: Link;
-  readonly sentAt: number;
 }
 
 type Place = Pick<PeerAddress, 'address' | 'port'>;
@@ -104,10 +103,9 @@ export class SimulatedNetwork implements Network {
     const sender: Sender = { id: from.host.id, incarnation: from.context!.identity.incarnation };
     const carried = this.carry(message);
     const { epoch } = link;
-    const sentAt = world.now;
     const arrive = (): void => {
       if (link.epoch !== epoch || link.cuts > 0) this.lost(from, to, link, 'the connection broke');
-      else this.deliver({ from, sender, to, address, link, sentAt }, carried());
+      else this.deliver({ from, sender, to, address, link }, carried());
     };
     world.schedule(at - world.now, arrive);
     if (!isReplayable(message)) return;
@@ -224,7 +222,7 @@ export class SimulatedNetwork implements Network {
     return () => wire.decodeMessage(bytes);
   }
 
-  private deliver({ from, sender, to, address, link, sentAt }: Envelope, message: Message | undefined): void {
+  private deliver({ from, sender, to, address, link }: Envelope, message: Message | undefined): void {
     const endpoint = this.listening.get(address);
     if (message === undefined || endpoint === undefined || endpoint.host.id !== to) {
       this.lost(from, to, link, 'nobody listens there');
