@@ -38,7 +38,7 @@ describe('moves', { tags: ['variant'], timeout: 60_000 }, () => {
 
 describe('copies', { tags: ['variant'], timeout: 60_000 }, () => {
   it('do not harm the members, although a test system commits writes of its own', async () => {
-    const { violation, coverage } = await runSeed(2, { engine: core, plan: planWith('copies') });
+    const { violation, coverage } = await runSeed(15, { engine: core, plan: planWith('copies') });
     expect(violation).toBeNull();
     expect(coverage.cloneWrites).toBeGreaterThan(0);
   });
