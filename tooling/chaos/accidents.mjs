@@ -34,8 +34,8 @@ export const accidents = {
     await victim.kill();
     await cluster.wipe(victim);
     return async () => {
-      await cluster.add(victim);
       await cluster.start(victim);
+      await cluster.add(victim);
       return true;
     };
   },

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { spoilEachField, whole } from '../../../tooling/vitest/spoil.ts';
+import { standIn } from '../../../tooling/vitest/stand-in.ts';
 import { routes } from '../src/routes/index.js';
 import { apiOf } from './support/single-node.js';
 
@@ -23,7 +24,7 @@ const requests = {
   'GET /cluster/log/{id}': { id: 'b' },
   'GET /backup': { query: { consistency: 'local' } },
   'POST /watch': { body: { query: { prefix: '' }, from: 1 } },
-  'POST /nodes/add': { body: { ...member, node_id: 'x', port: 1, learner: true, wait: false } },
+  'POST /nodes/add': { body: { ...member, node_id: 'x', port: 9, learner: true, wait: false } },
   'POST /nodes/remove': { body: { node_id: 'x', ...guarded } },
   'POST /nodes/update': { body: member },
   'POST /nodes/replace': { body: { ...member, wait: false } },
@@ -62,6 +63,7 @@ it.each(Object.keys(requests))('a wrong field in %s fails only its request, and 
   const node = cluster.nodes.get('a');
   if (!node.isLeader) await node.transferLeadership('a');
   await node.apply(set);
+  await using _ = await standIn(cluster.network, { id: 'x', port: 9 });
   const { api } = apiOf(node);
   const [method, path] = route.split(' ');
   let sessions = 0;

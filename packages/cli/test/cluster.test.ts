@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { standIn } from '../../../tooling/vitest/stand-in.ts';
 import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
@@ -116,6 +117,7 @@ describe('changing', () => {
   });
 
   it('a replacement that times out says that the old member stays, and how to remove it', async () => {
+    await using _ = await standIn(cluster.network, { id: 'y', port: 25 });
     const { code, notes } = await raft('member replace c y memory:25 --wait --timeout 1s -y'.split(' '), env);
     await cluster.leader.node.removeNode('y');
     expect([code === 0, notes]).toEqual([

@@ -1,5 +1,5 @@
 import { adminServer } from '@raft/admin-http';
-import { RaftNode } from '@raft/core';
+import { memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { TestCluster } from '../../../tooling/vitest/test-cluster.ts';
@@ -13,7 +13,7 @@ async function clusterIn(zones: Record<string, string>, ids = ['a', 'b', 'c']) {
   const server = adminServer(node, { port: 0 });
   await server.start();
   onTestFinished(() => server.stop({ timeoutMs: 0 }).then(cluster.stop));
-  return { node, run: (...words) => raft(['--endpoint', server.url, ...words]) };
+  return { cluster, node, run: (...words) => raft(['--endpoint', server.url, ...words]) };
 }
 
 const lastColumn = ({ out }) =>
@@ -40,6 +40,20 @@ it('a change of voters warns if one zone could then end the quorum, also in a dr
   expect((await run('member', 'promote', 'd', '--dry-run')).notes).toContain(warning);
   expect((await run('member', 'promote', 'a', '--dry-run')).notes).not.toContain('warning');
   expect((await run('member', 'remove', 'c', '--dry-run')).notes).toContain('losing zone south');
+});
+
+it('adding or replacing a member warns of the zone of a node that is no member yet', async () => {
+  const { cluster, node, run } = await clusterIn({ a: 'north', b: 'south', c: 'west' });
+  await expect.poll(() => node.clusterInfo().nodes.every(({ zone }) => zone !== undefined)).toBe(true);
+  const transport = memoryTransport({ network: cluster.network, port: 25 });
+  const parts = { transport, storage: memoryStorage(), stateMachine: new KvStateMachine() };
+  await using added = new RaftNode({ nodeId: 'd', zone: 'north', ...parts });
+  await added.start();
+  const notesOf = async (words) => (await run('member', ...words.split(' '), '--dry-run')).notes;
+  expect(await notesOf('add d memory:25')).toContain('north would lose the quorum: it has 2 of the 4 voters (a, d)');
+  expect(await notesOf('replace c d memory:25')).toContain('north would lose the quorum: it has 2 of the 3 voters');
+  expect(await notesOf('replace a d memory:25')).toMatch(/^would replace/);
+  expect(await notesOf('add d memory:25 --learner')).toMatch(/^would add/);
 });
 
 it('adding a member again says that nothing was changed', async () => {

@@ -3,6 +3,7 @@ import { adminOperations, encodeBinaryFrame } from '@raft/base/client-protocol';
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { spoilEachField, whole } from '../../../tooling/vitest/spoil.ts';
+import { standIn } from '../../../tooling/vitest/stand-in.ts';
 import { until } from '../../../tooling/vitest/virtual-clock.ts';
 import { ClientServer } from '../src/index.ts';
 
@@ -51,13 +52,13 @@ const operations = {
   waitFor: [[1]],
   catchUp: [[], { consistency: 'bounded', maxStalenessMs: 500, minIndex: 1 }],
   barrier: [],
-  addNode: [['x', 'memory', 1], { ...reaching, learner: true, metadata: { zone: 'z' } }],
+  addNode: [['x', 'memory', 9], { ...reaching, learner: true, metadata: { zone: 'z' } }],
   removeNode: [['x'], guarded],
   promoteNode: [['b'], reaching],
   demoteNode: [['b'], guarded],
   updateNode: [['b', 'memory', 98], guarded],
   replaceNode: [['b', 'memory', 98], reaching],
-  replaceNodes: [[{ add: [{ id: 'x', address: 'memory', port: 1 }], remove: ['y'] }], reaching],
+  replaceNodes: [[{ add: [{ id: 'x', address: 'memory', port: 9 }], remove: ['y'] }], reaching],
   transferLeadership: [['a'], { expectedLeader: 'a' }],
   stepDown: [],
   snapshot: [],
@@ -71,6 +72,7 @@ async function start(ids = ['a']) {
   const node = cluster.nodes.get('a');
   if (!node.isLeader) await node.transferLeadership('a');
   await node.apply(set);
+  await standIn(cluster.network, { id: 'x', port: 9 });
   const server = new ClientServer(node, { metrics: async () => ({ body: '' }) });
 
   /** Sends a frame on a new connection. Resolves to its first response, and fails if there is none or a member has stopped. */

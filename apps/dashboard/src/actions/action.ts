@@ -1,3 +1,4 @@
+import type { MembershipResult } from '@raft/base';
 import { Refusal } from '../refusal.js';
 
 /** The members are no longer those for which a plan was made. */
@@ -20,13 +21,16 @@ export interface Field {
   problem?(value: string): string | undefined;
 }
 
+/** What only the leader knows of a node that is to be added. */
+export type Forecast = Pick<MembershipResult, 'zone' | 'waitsForVacancy'>;
+
 /** What an action would do. */
 export interface Plan {
   readonly effect: string;
   /** The voters afterwards. Default: the same. */
   readonly voters?: readonly string[];
   /** Has the leader check the change without making it. */
-  check?(): Promise<unknown>;
+  check?(): Promise<Forecast>;
   /** Returns the result in a sentence. */
   run(): Promise<string>;
 }

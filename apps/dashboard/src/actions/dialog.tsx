@@ -4,7 +4,7 @@ import { messageOf } from '../api.js';
 import { Failure } from '../parts.js';
 import { Refusal } from '../refusal.js';
 import { RunDialog } from '../running.js';
-import { type Action, type Field, MembersChanged, type Values } from './action.js';
+import { type Action, type Field, type Forecast, MembersChanged, type Values } from './action.js';
 import { DryRun } from './dry-run.js';
 
 interface ActionDialogProps {
@@ -31,6 +31,7 @@ export function ActionDialog({ opened, current, onClose }: ActionDialogProps): V
   const [action, setAction] = useState(opened);
   const [values, setValues] = useState<Values>(Object.fromEntries(fields.map(({ name, initial }) => [name, initial])));
   const [checked, setChecked] = useState<Values | null>(null);
+  const [forecast, setForecast] = useState<Forecast>();
   const [typed, setTyped] = useState('');
   const [refused, setRefused] = useState<{ readonly action: Action; readonly message: string } | null>(null);
   const [startsAlone, setStartsAlone] = useState(fields.every(({ initial }) => initial !== ''));
@@ -50,9 +51,10 @@ export function ActionDialog({ opened, current, onClose }: ActionDialogProps): V
   };
   const dryRun = async (): Promise<null> => {
     checkFields(fields, values);
-    await plan.check?.().catch((error: unknown) => {
+    const result = await plan.check?.().catch((error: unknown) => {
       throw error instanceof Refusal ? error : new Refusal(`The dry run failed: ${messageOf(error)}.`);
     });
+    setForecast(result);
     setTyped('');
     setChecked(values);
     return null;
@@ -84,7 +86,7 @@ export function ActionDialog({ opened, current, onClose }: ActionDialogProps): V
         <Input key={field.name} field={field} onValue={(value) => edit(field.name, value)} />
       ))}
       <Failure>{refused && `${refused.message}${isChecked ? ' Read the new dry run.' : ''}`}</Failure>
-      <div aria-live="polite">{isChecked && <DryRun plan={plan} />}</div>
+      <div aria-live="polite">{isChecked && <DryRun plan={plan} forecast={forecast} />}</div>
       {isChecked && confirmWord !== undefined && (
         <label>
           Type {confirmWord} to confirm

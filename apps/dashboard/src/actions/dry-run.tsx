@@ -3,11 +3,11 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useConsole } from '../context.js';
 import { Table } from '../parts.js';
-import type { Plan } from './action.js';
+import type { Forecast, Plan } from './action.js';
 import { votersOf } from './catalog.js';
 
 /** What an action does, and how many voters may fail before and after it. */
-export function DryRun({ plan }: { readonly plan: Plan }): VNode {
+export function DryRun({ plan, forecast }: { readonly plan: Plan; readonly forecast: Forecast | undefined }): VNode {
   const { view } = useConsole();
   const [before] = useState(votersOf(view));
   const toleranceOf = (voters: readonly string[]) => {
@@ -21,8 +21,9 @@ export function DryRun({ plan }: { readonly plan: Plan }): VNode {
     };
   };
   const now = toleranceOf(before);
-  const after = toleranceOf(plan.voters ?? before);
-  const risk = plan.voters === undefined ? null : zoneRiskOfChange(view.members, before, plan.voters);
+  const voters = forecast?.waitsForVacancy ? undefined : plan.voters;
+  const after = toleranceOf(voters ?? before);
+  const risk = voters === undefined ? null : zoneRiskOfChange(view.members, before, voters, forecast?.zone);
   const falls = after.spare < now.spare || risk?.isNew === true;
   const trend = falls ? 'falls' : after.spare > now.spare ? 'rises' : 'stays the same';
   return (

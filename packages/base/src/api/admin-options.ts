@@ -10,8 +10,8 @@ export interface MembershipOptions extends CallOptions {
 /** For changes that wait until a node has caught up. */
 export interface ReachOptions extends MembershipOptions {
   /**
-   * Rejects with `RAFT_CATCH_UP_TIMEOUT` if the node is unreachable for this long. It stays a learner, and an added
-   * node is still promoted once it catches up. Default: 5 000, or `timeoutMs` if that is given.
+   * How long the node may be unreachable. A new node that has not answered by then is not added (`RAFT_INVALID_PEER`). A member
+   * stays a learner (`RAFT_CATCH_UP_TIMEOUT`). Default: 5 000, or `timeoutMs` if that is given.
    */
   readonly reachTimeoutMs?: number;
 }

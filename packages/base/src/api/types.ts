@@ -374,6 +374,10 @@ export interface MembershipResult {
   readonly index: number;
   /** Set by `replaceNode` if the member was reset, and has not been reached with empty storage yet. */
   readonly pending?: true;
+  /** Set by a dry run of `addNode`: the zone of the new node, if it has one. */
+  readonly zone?: string;
+  /** Set by a dry run of `addNode` if the new node would get no vote, because the cluster has `maxVoters` voters. */
+  readonly waitsForVacancy?: true;
 }
 
 export interface TransferResult {

@@ -29,13 +29,17 @@ export function zoneRiskOf(voters: readonly string[], zones: Zones): string | nu
   return risks.length === 0 ? null : risks.join('; ');
 }
 
-/** The risk after a change of the voters. `isNew` says that it names a zone whose loss the cluster survives today. */
+/**
+ * The risk after a change of the voters. `isNew` says that it names a zone whose loss the cluster survives today. `newZone` is
+ * the zone of a voter that is not among `members` yet.
+ */
 export function zoneRiskOfChange(
   members: readonly { readonly id: string; readonly zone?: string | undefined }[],
   before: readonly string[],
   after: readonly string[],
+  newZone?: string,
 ): { readonly message: string; readonly isNew: boolean } | null {
-  const zones: Zones = { zoneOf: (id) => members.find((member) => member.id === id)?.zone };
+  const zones: Zones = { zoneOf: (id) => (members.find((member) => member.id === id) ?? { zone: newZone }).zone };
   const message = zoneRiskOf(after, zones);
   const known = crowdedZones(before, zones);
   return message === null ? null : { message, isNew: crowdedZones(after, zones).some((zone) => !known.includes(zone)) };

@@ -30,15 +30,21 @@ function notAMember(id: string, { cluster }: NodeStatus): RaftError | null {
   return new RaftError('RAFT_NODE_NOT_FOUND', message);
 }
 
-function isVoter(id: string, { cluster }: NodeStatus): boolean {
-  return cluster.nodes.some((one) => one.id === id && one.suffrage === 'voter');
-}
+const votersOf = ({ cluster }: NodeStatus): string[] =>
+  cluster.nodes.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
 
-/** Warns if one zone could end the quorum once the member votes, or no longer does. */
-function warnOfZones({ io }: Invocation, { cluster }: NodeStatus, id: string, votes: boolean): void {
-  const before = cluster.nodes.filter(({ suffrage }) => suffrage === 'voter').map((one) => one.id);
-  if (before.includes(id) === votes) return;
-  const risk = zoneRiskOfChange(cluster.nodes, before, votes ? [...before, id] : before.filter((one) => one !== id));
+const isVoter = (id: string, status: NodeStatus): boolean => votersOf(status).includes(id);
+
+/** Warns if one zone could end the quorum once `gains` votes and `loses` no longer does. `zone` is that of a new node. */
+function warnOfZones(
+  { io }: Invocation,
+  status: NodeStatus,
+  { gains, loses, zone }: { gains?: string | undefined; loses?: string; zone?: string | undefined },
+): void {
+  const before = votersOf(status);
+  const after = [...new Set([...before, gains ?? []].flat())].filter((id) => id !== loses);
+  if (after.join() === before.join()) return;
+  const risk = zoneRiskOfChange(status.cluster.nodes, before, after, zone);
   if (risk !== null) io.noteLine(`warning: afterwards, ${risk.message}`);
 }
 
@@ -61,7 +67,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .argument('<address>', 'the advertised address, as HOST:PORT')
     .option('--learner', 'keep it a learner (non-voting) until it is promoted')
     .option('--wait', waitHelp)
-    .description('add a member: it catches up as a learner, then becomes a voter if autopilot.max_voters allows')
+    .description('add a running node: it catches up as a learner, then becomes a voter if autopilot.max_voters allows')
     .action(
       act(
         async (
@@ -74,10 +80,12 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
           const target = { id, ...addressOf(where), ...(learner === true && { learner }) };
           const { client, status } = await invocation.anyNode();
           const isMember = notAMember(id, status) === null;
-          if (isMember && learner !== true) warnOfZones(invocation, status, id, true);
-          const done = await change(invocation, `add ${id} at ${where}`, (guard) =>
-            client.addNode(target, { ...guard, wait }),
-          );
+          // Only the leader can ask the node for its zone, and the warning must precede the confirmation.
+          const { zone, waitsForVacancy } = await client.addNode(target, { dryRun: true, wait });
+          if (learner !== true && !waitsForVacancy) warnOfZones(invocation, status, { gains: id, zone });
+          const done = (await invocation.confirms(`add ${id} at ${where}`))
+            ? await client.addNode(target, { wait })
+            : null;
           const isSame = isMember && done?.index === status.cluster.configurationIndex;
           const rest = isSame ? ' already, and nothing was changed' : '';
           if (done !== null) invocation.print.one('change', done, `${id} is a member${rest}`);
@@ -123,7 +131,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
             invocation.print.one('change', same, unknown.message);
             return ExitCode.healthy;
           }
-          warnOfZones(invocation, status, id, name === 'promote');
+          warnOfZones(invocation, status, name === 'promote' ? { gains: id } : { loses: id });
           const done = await change(invocation, what(id), (guard) => client[method](id, guard));
           if (done !== null) invocation.print.one('change', done, `${id} ${text}`);
           return ExitCode.healthy;
@@ -173,14 +181,14 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
             io.noteLine(`the vote of ${old} went to another member while ${id} caught up: to get it back, ${back}`);
           }
         };
-        const done = await change(invocation, `replace ${old} by ${id} at ${where}`, async (guard) => {
-          const added = await client.addNode(target, { ...guard, wait }).catch(explain);
-          if (guard.dryRun) return added;
-          if (passesVote) await afterOtherChanges(invocation, passVote).catch(explain);
-          io.noteLine(`${id} has joined; removing ${old}`);
-          return afterOtherChanges(invocation, () => client.removeNode(old));
-        });
-        if (done !== null) invocation.print.one('change', done, `${id} has replaced ${old}`);
+        const { zone, waitsForVacancy } = await client.addNode(target, { dryRun: true, wait });
+        warnOfZones(invocation, status, { gains: passesVote || !waitsForVacancy ? id : undefined, loses: old, zone });
+        if (!(await invocation.confirms(`replace ${old} by ${id} at ${where}`))) return ExitCode.healthy;
+        await client.addNode(target, { wait }).catch(explain);
+        if (passesVote) await afterOtherChanges(invocation, passVote).catch(explain);
+        io.noteLine(`${id} has joined; removing ${old}`);
+        const done = await afterOtherChanges(invocation, () => client.removeNode(old));
+        invocation.print.one('change', done, `${id} has replaced ${old}`);
         return ExitCode.healthy;
       }),
     );

@@ -20,7 +20,7 @@ import { ReportingNode } from './node-status.js';
 /** The part of `RaftNode` that changes the membership and transfers leadership. */
 export abstract class ManagingNode extends ReportingNode {
   /**
-   * Adds a member, from any node. It joins as a learner, catches up, and is then promoted unless `learner` is true.
+   * Adds a node that runs at this address, from any member. It joins as a learner, catches up, and is then promoted unless `learner` is true.
    * Resolves when that is committed or, at `maxVoters`, when it is ready for a vote. For an existing member at this address, it only updates whether a learner is to be
    * promoted.
    *

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { after, clock, until } from './support/clock.js';
-import { TestCluster } from './support/cluster.js';
+import { placeOf, TestCluster } from './support/cluster.js';
 import { Counter } from './support/counter.js';
 
 // An unhandled rejection or exception fails the run.
@@ -95,8 +95,9 @@ describe('a call uses what its arguments held at the call', () => {
 
   it('for the metadata of a new member', async () => {
     await using cluster = await TestCluster.start(['a']);
+    await cluster.start('x', { peers: [] });
     const metadata = { zone: 'north' };
-    const added = (await cluster.leader()).addNode('x', 'memory', 1, { learner: true, metadata });
+    const added = (await cluster.leader()).addNode(...placeOf('x'), { learner: true, metadata });
     metadata.zone = 'south';
     await added;
     expect(cluster.node('a').configuration().configuration.members[1].metadata).toEqual({ zone: 'north' });
@@ -132,7 +133,8 @@ it('the commands that have given up waiting for their session count no longer', 
 it('replaceNodes takes one id as that id, and not as text that contains others', async () => {
   await using cluster = await TestCluster.start(['a']);
   const node = await cluster.leader();
-  for (const [port, id] of ['n1', 'n10'].entries()) await node.addNode(id, 'memory', port + 1, { learner: true });
+  for (const [port, id] of ['n1', 'n10'].entries())
+    await cluster.addAbsent(id, {}, { id, address: 'memory', port: port + 1 });
   await node.replaceNodes({ remove: 'n10' });
   expect(node.configuration().configuration.learners).toEqual(['n1']);
 });

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { until } from './support/clock.js';
-import { placeOf } from './support/cluster.js';
 import { DistantCluster, defaultTiming } from './support/distant-cluster.js';
 
 const MiB = 1024 * 1024;
@@ -54,7 +53,7 @@ it.each([
   for (const size of times(60, [100_000])) await leader.apply({ add: 1, padding: 'x'.repeat(size) });
   for (const id of ids) {
     cluster.links.set(id, { roundTripMs: 100 });
-    await leader.addNode(...placeOf(id), { learner: true });
+    await cluster.addAbsent(id);
   }
   cluster.reads = [];
   await Promise.all([...ids].map((id) => cluster.start(id, { peers: [] })));

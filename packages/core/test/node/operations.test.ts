@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { standIn } from '../../../../tooling/vitest/stand-in.ts';
 import { memoryTransport, silentLogger } from '../../src/index.js';
 import { boundedLogger } from '../../src/util/bounded-logger.js';
 import { after, clock } from './support/clock.js';
@@ -84,11 +85,15 @@ describe('a member whose disk is lost', () => {
   });
 });
 
-it('adding an unreachable node fails within seconds, and the node is still promoted once it starts', async () => {
+it('adding a node that is lost after its answer fails within seconds, and the node is still promoted once it starts', async () => {
   await using cluster = await TestCluster.start(['a'], { stabilizationTimeMs: 0 });
   const node = await cluster.leader();
   const startedAt = clock.now();
-  await expect(node.addNode(...placeOf('b'))).rejects.toMatchObject({
+  const answering = await standIn(cluster.network, addressOf('b'));
+  const added = node.addNode(...placeOf('b')).catch((error) => error);
+  await until(() => configurationOf(node).learners.includes('b'));
+  await answering[Symbol.asyncDispose]();
+  expect(await added).toMatchObject({
     code: 'RAFT_CATCH_UP_TIMEOUT',
     message: expect.stringContaining('cannot be reached at memory:99 (no node listens at that address)'),
     details: { reached: false },
@@ -104,6 +109,7 @@ it('a dry run of a membership change runs the checks, and changes nothing', asyn
   const node = cluster.node('b');
   const { index } = node.configuration();
   await cluster.node('c').stop();
+  await cluster.start('d', { peers: [] });
   await after(500);
   const dryRun = { dryRun: true };
   const results = await Promise.allSettled([

@@ -1,9 +1,10 @@
 import { tuningEntries } from '@raft/base/internal';
 import { describe, expect, it } from 'vitest';
 import { anyValues, spoilEachField, whole } from '../../../../tooling/vitest/spoil.ts';
+import { standIn } from '../../../../tooling/vitest/stand-in.ts';
 import { defaultTuning, jsonCodec, RaftError, RaftNode } from '../../src/index.js';
 import { after, clock, until } from './support/clock.js';
-import { addressOf, placeOf, TestCluster } from './support/cluster.js';
+import { addressOf, TestCluster } from './support/cluster.js';
 import { Counter } from './support/counter.js';
 import { timeoutMs, validCalls } from './support/valid-calls.js';
 
@@ -39,7 +40,8 @@ const failuresOf = ({ nodes }) => [...nodes.values()].flatMap(({ failure }) => f
 async function startCluster(ids, running = ids) {
   const cluster = new TestCluster(ids, tuning);
   await Promise.all(running.map((id) => cluster.start(id, { stateMachine: new Lenient() })));
-  if (running === ids) await (await cluster.leader()).addNode(...placeOf('x'), { learner: true });
+  if (running === ids) await cluster.addAbsent('x');
+  await standIn(cluster.network, addressOf('y'));
   return cluster;
 }
 

@@ -7,11 +7,14 @@ import {
   sameIds,
 } from '../../consensus/rules/membership.js';
 import { memberOf } from '../../log/configuration.js';
-import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
+import { checkConfigurationSize, checkDialable, checkMember } from '../../log/member-checks.js';
+import type { Found } from '../identity/who-is-at.js';
 import { notLeader } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import type { AddressCheck } from './address-check.js';
 import type { Autopilot } from './autopilot.js';
 import {
+  isAtLimit,
   type Plan,
   planAdd,
   planDemote,
@@ -30,6 +33,7 @@ import { checkVotersWrite } from './write-check.js';
 export interface MembershipParts extends ContextWith<'driver' | 'conditions' | 'capabilities'> {
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
   readonly newMembers: NewMembers;
+  readonly addressCheck: AddressCheck;
   /** Ends the leader tasks before a change that costs this node its leadership. */
   readonly taskDrain: {
     before<T>(resign: (timeoutMs: number) => Promise<T>, timeoutMs: number, options?: CallOptions): Promise<T>;
@@ -56,13 +60,15 @@ export class Membership {
   /** Adds a learner and, unless it is to stay one, waits until it is promoted. */
   async add(member: NewMember, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const plan = planAdd(member);
-    const { driver, newMembers } = this.parts;
+    const { driver, replica, newMembers } = this.parts;
     const deadline = driver.time().now + timeoutMs;
     const left = (): number => Math.max(1, deadline - driver.time().now);
     await newMembers.checkStorage(member.id);
-    await this.checkAddress(member.id, member);
+    const found = await this.checkNewNode(member, left(), options);
     const added = await this.change(plan, left(), options);
-    return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, left(), options);
+    if (options?.dryRun !== true) return member.learner === true ? added : this.untilVoter(member.id, left(), options);
+    const waits = member.learner !== true && isAtLimit(replica.configuration.voters.length, this.parts.options);
+    return { ...added, ...(found?.zone && { zone: found.zone }), ...(found && waits && { waitsForVacancy: true }) };
   }
 
   /** Adds a node that has asked for it. It does not wait for the promotion. */
@@ -82,7 +88,7 @@ export class Membership {
       const message = `'${id}' is the leader and has its data, so nothing was changed: run transferLeadership() before replacing its storage`;
       throw new RaftError('RAFT_INVALID_PEER', message);
     }
-    await this.checkAddress(id, place);
+    await this.checkAddress(id, place, timeoutMs, options);
     const reset = await this.change(planReset(id, place), timeoutMs, options);
     if (options?.dryRun === true) return reset;
     this.parts.newMembers.forgetData(id);
@@ -155,7 +161,7 @@ export class Membership {
     timeoutMs: number,
     options?: MembershipOptions,
   ): Promise<MembershipResult> {
-    await this.checkAddress(id, { address, port });
+    await this.checkAddress(id, { address, port }, timeoutMs, options);
     return this.change(planUpdate(id, address, port), timeoutMs, options);
   }
 
@@ -173,7 +179,7 @@ export class Membership {
       const next = `to put an empty node in its place, use replaceNode('${both.id}')`;
       throw new RaftError('RAFT_INVALID_PEER', `${message}: ${next}`);
     }
-    for (const member of add) await this.checkAddress(member.id, member);
+    await Promise.all(add.map((member) => this.checkNewNode(member, timeoutMs, options)));
     if (options?.dryRun === true) return this.checkReplacement(add, remove, timeoutMs, options);
     for (const { id } of add) await this.parts.newMembers.checkStorage(id);
     const { signal } = options ?? {};
@@ -200,10 +206,7 @@ export class Membership {
     );
   }
 
-  /**
-   * The dry run of `replace`. The new members may not be running yet, so it checks only that they can be added and that
-   * a voter remains.
-   */
+  /** The dry run of `replace`. The new members have no log yet, so it checks only that they can be added and that a voter remains. */
   private checkReplacement(
     add: readonly NewMember[],
     remove: readonly string[],
@@ -227,17 +230,30 @@ export class Membership {
     return this.isSettled() && !this.isChecking;
   }
 
-  /** Checks an address that is new for this id. What is not given stays as it is. */
+  /** A node that is no member yet must answer at its address before anything changes. */
+  private async checkNewNode(member: NewMember, timeoutMs: number, options?: ReachOptions): Promise<Found | null> {
+    const { replica, addressCheck } = this.parts;
+    // This throws what the plan would throw after the wait.
+    planAdd(member)(replica.configuration);
+    const isMember = memberOf(replica.configuration, member.id) !== undefined;
+    return isMember ? null : addressCheck.ofNewNode(member, timeoutMs, options);
+  }
+
+  /** Checks an address that is new for this member. What is not given stays as it is. */
   private async checkAddress(
     id: string,
     given: { readonly address?: string | undefined; readonly port?: number | undefined },
+    timeoutMs: number,
+    options?: MembershipOptions,
   ): Promise<void> {
     const before = memberOf(this.parts.replica.configuration, id);
-    const { address = before?.address, port = before?.port } = given;
-    // The plan of the change rejects what is malformed.
-    if (typeof id !== 'string' || typeof address !== 'string' || typeof port !== 'number') return;
-    if (address !== before?.address || port !== before.port)
-      await this.parts.newMembers.checkAddress({ id, address, port });
+    // The plan of the change rejects a non-member.
+    if (before === undefined) return;
+    const { address = before.address, port = before.port } = given;
+    if (address === before.address && port === before.port) return;
+    checkMember({ id, address, port });
+    if (address !== before.address) checkDialable(id, address);
+    await this.parts.addressCheck.ofMember({ id, address, port }, timeoutMs, options);
   }
 
   /** No change is in progress. */

@@ -268,9 +268,9 @@ it('a member of a test system does not take the place of a member that the origi
   await after(3_000);
   await sites.members.a!.node.transferLeadership('c');
   const added = sites.members.c!.node.addNode('d', 'd.live', 7000);
-  await expect(added).rejects.toMatchObject({ code: 'RAFT_CATCH_UP_TIMEOUT' });
-  await after(10_000);
+  await expect(added).rejects.toMatchObject({ code: 'RAFT_INVALID_PEER' });
   await sites.start('live', 'd', { peers: peersAt('live', 'abcd') });
+  await sites.members.c!.node.addNode('d', 'd.live', 7000);
   await sites.expectUnharmed();
 });
 

@@ -1,5 +1,6 @@
 import type { CallResponse } from '@raft/base';
 import { describe, expect, it } from 'vitest';
+import { standIn } from '../../../../../tooling/vitest/stand-in.ts';
 import {
   isNoLeaderError,
   isStaleTermError,
@@ -12,7 +13,7 @@ import {
 } from '../../../src/index.js';
 import { LeaderRpc } from '../../../src/node/leadership/leader-rpc.js';
 import { capabilities } from '../support/capabilities.js';
-import { placeOf, TestCluster, until } from '../support/cluster.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 import { Counter } from '../support/counter.js';
 
@@ -71,7 +72,7 @@ describe('a request to the leader of a term that is over', () => {
     const calls = new LeaderRpc(
       contextWith({
         capabilities,
-        replica: { term: 5, leadership: {} },
+        replica: { term: 5, leadership: {}, wasRemoved: () => false },
         transport: { send: (_: string, message: CallResponse) => sent.push(message) },
         methods: { transferLeadership: () => Promise.reject(new Error('was done')) },
       }),
@@ -112,8 +113,9 @@ describe('a transfer of leadership', () => {
 });
 
 describe('a new member', () => {
-  it('that never starts is not promoted, and the call times out', async () => {
+  it('that never catches up is not promoted, and the call times out', async () => {
     await using cluster = await TestCluster.start(['a']);
+    await using _ = await standIn(cluster.network, addressOf('d'));
     const added = cluster.node('a').addNode(...placeOf('d'), { timeoutMs: 500 });
     await expect(added).rejects.toMatchObject({ code: 'RAFT_CATCH_UP_TIMEOUT', details: { lag: expect.any(Number) } });
   });

@@ -6,9 +6,12 @@ it.each([
   ['addNode', (leader) => leader.addNode(...placeOf('b'), { timeoutMs: 1_000 })],
   ['replaceNodes', (leader) => leader.replaceNodes({ add: [addressOf('b')], remove: [] }, { timeoutMs: 1_000 })],
 ])('%s says that the node for which it has waited was removed', async (_, add) => {
-  await using cluster = await TestCluster.start(['a']);
+  await using cluster = await TestCluster.start(['a'], { stabilizationTimeMs: 5_000 });
   const leader = await cluster.leader();
+  const added = await cluster.start('b', { peers: [] });
   const outcome = add(leader).catch((error) => error);
+  await until(() => leader.configuration().configuration.learners.includes('b'));
+  await added.stop({ graceful: false });
   await after(200);
   await leader.removeNode('b');
   expect(await outcome).toMatchObject({
@@ -17,23 +20,71 @@ it.each([
   });
 });
 
-it('after addNode of a running cluster of one, both sides name the cause and removeNode, which frees it', async () => {
+it('addNode of a running cluster of one changes neither cluster', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const leader = await cluster.leader();
-  const alone = { peers: [addressOf('d')] };
-  const single = await cluster.start('d', alone);
+  const single = await cluster.start('d', { peers: [addressOf('d')] });
   await single.apply({ add: 7 });
-  const advice = /another cluster.*removeNode\('d'\).*aside/;
-  await Promise.all([
-    expect(single.closed).rejects.toThrow(advice),
-    expect(leader.addNode(...placeOf('d'))).rejects.toThrow(advice),
-  ]);
-  await leader.removeNode('d');
-  const restarted = await cluster.start('d', alone);
+  const before = leader.configuration();
+  for (const options of [{}, { dryRun: true }]) {
+    const rejection = { code: 'RAFT_INVALID_PEER', message: expect.stringMatching(/another cluster.*back.*aside/) };
+    await expect(leader.addNode(...placeOf('d'), options)).rejects.toMatchObject(rejection);
+  }
   await after(3_000);
-  expect((await restarted.apply({ add: 1 })).value).toBe(8);
-  await restarted.stop();
-  await expect(leader.addNode(...placeOf('d'))).rejects.toThrow('cannot be reached at');
+  expect(leader.configuration()).toEqual(before);
+  expect((await single.apply({ add: 1 })).value).toBe(8);
+});
+
+const additions = {
+  addNode: (node, { id, address, port }, options) => node.addNode(id, address, port, options),
+  'addNode of a learner': (node, { id, address, port }, options) =>
+    node.addNode(id, address, port, { ...options, learner: true }),
+  replaceNodes: (node, added, options) => node.replaceNodes({ add: [added], remove: ['c'] }, options),
+};
+
+it.each(Object.entries(additions))(
+  '%s changes nothing unless the node answers, as its dry run says',
+  async (_, add) => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c']);
+    await cluster.node('a').transferLeadership('a');
+    await cluster.node('c').stop();
+    await cluster.start('e', { peers: [] });
+    await cluster.start('f', { peers: [], clusterId: 'other' });
+    const before = cluster.node('a').configuration();
+    const causes = { c: 'cannot be reached', d: 'cannot be reached', e: "node 'e' runs at", f: 'another cluster' };
+    for (const [at, cause] of Object.entries(causes)) {
+      for (const options of [{}, { dryRun: true }, { timeoutMs: 300 }]) {
+        const rejection = { code: 'RAFT_INVALID_PEER', indeterminate: false, message: expect.stringContaining(cause) };
+        await expect(add(cluster.node('b'), { ...addressOf(at), id: 'd' }, options)).rejects.toMatchObject(rejection);
+      }
+    }
+    expect(cluster.node('a').configuration()).toEqual(before);
+  },
+);
+
+it('addNode waits for a node that starts within reachTimeoutMs, also across a change of leader', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  await cluster.node('a').transferLeadership('a');
+  const added = cluster.node('c').addNode(...placeOf('d'), { reachTimeoutMs: 20_000 });
+  await after(8_000);
+  await cluster.node('a').transferLeadership('b');
+  expect(cluster.node('b').configuration().configuration.members).toHaveLength(3);
+  await cluster.start('d', { peers: [] });
+  await added;
+  expect(cluster.node('b').configuration().configuration.voters).toContain('d');
+});
+
+it("a dry run of addNode gives the node's zone, and says if it would get no vote", async () => {
+  for (const [maxVoters, rest] of [
+    [5, {}],
+    [3, { waitsForVacancy: true }],
+  ]) {
+    await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxVoters, minQuorum: 2 });
+    const leader = await cluster.leader();
+    await cluster.start('d', { peers: [], zone: 'west' });
+    const result = await leader.addNode(...placeOf('d'), { dryRun: true });
+    expect(result).toEqual({ index: leader.configuration().index, zone: 'west', ...rest });
+  }
 });
 
 it('replaceNode resolves if the node is started only afterwards, as the advice says', async () => {

@@ -29,6 +29,7 @@ it('a new id may take the address of a member that has only just stopped', async
   await leader.transferLeadership('a');
   await cluster.node('c').stop({ graceful: false });
   const { address, port } = addressOf('c');
+  await cluster.start('d', { peers: [], transport: memoryTransport({ network: cluster.network, port }) });
   await leader.addNode('d', address, port, { learner: true });
   expect(leader.configuration().configuration.learners).toEqual(['d']);
 });
@@ -45,6 +46,22 @@ it('a node may take the stored address of a leader that has moved', async () => 
   await leader.barrier();
   await leader.transferLeadership('a');
   const { address, port } = addressOf('a');
+  await cluster.start('d', { peers: [], transport: memoryTransport({ network: cluster.network, port }) });
   await leader.addNode('d', address, port, { learner: true });
+  expect(leader.configuration().configuration.learners).toEqual(['d']);
+});
+
+it('a transport that cannot ask who is there adds a node unseen, but not at the address of a running member', async () => {
+  await using cluster = new TestCluster(['a', 'b']);
+  for (const id of 'ab') {
+    const { identify: _, ...transport } = memoryTransport({ network: cluster.network, port: addressOf(id).port });
+    await cluster.start(id, { transport });
+  }
+  const leader = await cluster.leader();
+  await leader.barrier();
+  for (const holder of 'ab') {
+    await expect(changes.addNode(leader, addressOf(holder), {})).rejects.toThrow(`member '${holder}' runs at`);
+  }
+  await changes.addNode(leader, addressOf('d'), { learner: true });
   expect(leader.configuration().configuration.learners).toEqual(['d']);
 });

@@ -13,8 +13,8 @@ it('a node with the log of another cluster of the same name is rejected, and dis
   const leader = await cluster.leader();
   await leader.apply({ add: 1 });
   cluster.storages.set('d', elsewhere.storages.get('d')!);
+  await cluster.addAbsent('d');
   const foreign = await cluster.start('d', { peers: [] });
-  await leader.addNode(...placeOf('d'), { learner: true });
   await until(() => foreign.state === 'failed');
   expect(foreign.failure).toMatchObject({ code: 'RAFT_CLUSTER_MISMATCH' });
   await after(500);

@@ -1,4 +1,6 @@
+import { standIn } from '../../../../../tooling/vitest/stand-in.ts';
 import {
+  type AddNodeOptions,
   MemoryNetwork,
   memoryStorage,
   memoryTransport,
@@ -73,6 +75,12 @@ export class TestCluster {
     const node = this.make(id, overrides);
     await node.start();
     return node;
+  }
+
+  /** Adds a learner that is down from then on. */
+  async addAbsent(id: string, options: AddNodeOptions = {}, place = addressOf(id)): Promise<void> {
+    await using _ = await standIn(this.network, place);
+    await (await this.leader()).addNode(id, place.address, place.port, { learner: true, ...options });
   }
 
   node(id: string): Node {
