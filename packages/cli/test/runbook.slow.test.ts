@@ -138,8 +138,9 @@ it('the procedures of the runbook work as they are printed', async () => {
   await expectCluster(...three);
 
   configure(['n4'], undefined, []);
-  const joinAt = `127.0.0.1:${nodes.get('n2').port}`;
-  launch('n4', [...printed('raft start -c n4.yaml --join 10.0.0.1:7000', 'n4').slice(0, -1), joinAt]);
+  const joinAt = three.map((id) => `127.0.0.1:${nodes.get(id).port}`).join();
+  const joining = printed('raft start -c n4.yaml --join 10.0.0.1:7000,10.0.0.2:7000,10.0.0.3:7000', 'n4');
+  launch('n4', [...joining.slice(0, -1), joinAt]);
   await expectCluster(...three, 'n4');
   await run('raft member remove n4');
   await stop('n4');

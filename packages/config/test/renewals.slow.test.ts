@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { eventually } from '../../../tooling/vitest/eventually.ts';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
-import { fileWith } from './support/files.js';
+import { fileWith, temporaryDirectory } from './support/files.js';
 import { type Pems, pemsIn, type Settings, securedMember, servedAt } from './support/secured-member.js';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -95,13 +95,15 @@ describe('a renewal', () => {
   });
 
   it('without clientAuth is rejected once a cluster of one has begun to add a member', async () => {
-    const first = await securedMember(issued());
-    const [port] = await freePorts(1);
-    // It never answers, so the call ends when the node stops.
-    first.node.addNode('b', '127.0.0.1', port).catch(() => {});
-    await eventually(() =>
-      expect(first.lines).toContainEqual(expect.objectContaining({ fields: expect.objectContaining({ peer: 'b' }) })),
-    );
+    const [a, b] = (await freePorts(2)).map((port, i) => ({ id: 'ab'[i], address: '127.0.0.1', port }));
+    const [cluster, storage] = [{ id: 'a', peers: [a] }, { path: temporaryDirectory() }];
+    const alone = await securedMember(issued(), { cluster, more: { storage } });
+    await alone.node.barrier();
+    await alone.node.stop();
+    const join = [`127.0.0.1:${a.port}`];
+    const first = await securedMember(issued(), { cluster, more: { storage, join } });
+    await securedMember(issued({}, 'b'), { cluster: { id: 'b', peers: [b] }, more: { join } });
+    await eventually(() => expect(first.node.clusterInfo().totalNodes).toBe(2));
     first.replace(issued({ usage: 'serverAuth' }));
     await expect(first.node.reload()).rejects.toThrow("does not allow 'clientAuth'.");
   });

@@ -3,12 +3,14 @@ import { basename } from 'node:path';
 import { type Config, createNode } from '@raft/config';
 import type { NewMember } from '@raft/core';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { Sum } from '../../../tooling/vitest/sum.ts';
 import { certificateFiles } from './support/certificates.js';
 import type { SumNode } from './support/cluster.js';
 import { besideOthers } from './support/environment.js';
+import { temporaryDirectory } from './support/files.js';
 import { outcomeOf } from './support/outcome.js';
 
 /** A node over TCP, and where it listens. */
@@ -36,15 +38,20 @@ async function started(
   return { node, lines, member: { id, address: '127.0.0.1', port: Number(port) } };
 }
 
+/** A cluster of one that may grow: it has bootstrapped with `peers`, and now runs with `join`. */
+async function first(type: 'grpc' | 'tcp', id: string, own: Partial<Config>): ReturnType<typeof started> {
+  const [port] = await freePorts(1);
+  const settings = { ...own, bind_port: port, storage: { path: temporaryDirectory() } };
+  const alone = await started(type, id, { ...settings, peers: [{ id, address: '127.0.0.1', port }] });
+  await alone.node.barrier();
+  await alone.node.stop();
+  return started(type, id, { ...settings, join: [`127.0.0.1:${port}`] });
+}
+
 it.each(['grpc', 'tcp'] as const)(
   '%s: nodes with enable_mtls talk to each other, and to nobody without a certificate of theirs',
   async (type) => {
-    const peers = [{ id: 'a', address: '127.0.0.1', port: 7000 }];
-    const { node, member } = await started(type, 'a', {
-      peers,
-      security: { enable_mtls: true, ...(await certificateFiles('a')) },
-    });
-    await node.updateNode('a', member.address, member.port);
+    const { node } = await first(type, 'a', { security: { enable_mtls: true, ...(await certificateFiles('a')) } });
     const b = await started(type, 'b', { security: { enable_mtls: true, ...(await certificateFiles('b')) } });
     await node.addNode(b.member.id, b.member.address, b.member.port);
     expect((await b.node.session().apply(5)).value).toBe(5);
@@ -70,8 +77,7 @@ describe('certificates of another authority', () => {
   it.each(['grpc', 'tcp'] as const)('%s: peer_names maps the names in certificates to node ids', async (type) => {
     const peer_names = ['{id}.raft.svc', 'spiffe://example.org/raft/{id}', '*.pool.svc'];
     const withName = (names: string) => ({ security: { ...mutual({ names }), peer_names } });
-    const { node, member } = await started(type, 'a', { peers, ...withName('DNS:a.raft.svc') });
-    await node.updateNode('a', member.address, member.port);
+    const { node, member } = await first(type, 'a', withName('DNS:a.raft.svc'));
     for (const [id, names] of Object.entries({ b: 'URI:spiffe://example.org/raft/b', c: 'DNS:*.pool.svc' })) {
       const other = await started(type, id, withName(names));
       await node.addNode(id, other.member.address, other.member.port);
@@ -83,11 +89,7 @@ describe('certificates of another authority', () => {
     const wrong = await started(type, 'd', withName('DNS:b.raft.svc'));
     const added = node.addNode('d', wrong.member.address, wrong.member.port, { timeoutMs: 500 });
     expect(await outcomeOf(added)).not.toBe('done');
-    const dialler = await started(type, 'e', {
-      peers: [{ id: 'e', address: '127.0.0.1', port: 7000 }],
-      ...withName('DNS:b.raft.svc'),
-    });
-    dialler.node.addNode('a', member.address, member.port, { timeoutMs: 20_000 }).catch(() => {});
+    const dialler = await started(type, 'e', { join: [`127.0.0.1:${member.port}`], ...withName('DNS:b.raft.svc') });
     await vi.waitFor(
       () => expect(JSON.stringify(dialler.lines)).toContain('its certificate is not valid for node e'),
       20_000,

@@ -293,19 +293,21 @@ it('grows from a cluster of one to three, with its data', async () => {
   const alone = await joinCluster({ dir });
   await alone.kv.set('greeting', 'hello');
   await alone.stop();
-  const [first, ...addresses] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const addresses = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   // By default, the leader watches each new member for ten seconds before it may vote.
   const config = { ...quiet, autopilot: { stabilization_time: 100 } };
-  const a = await joinCluster({ id: 'a', peers: `a=${first}`, dir, config });
-  const joining = addresses.map((address, i) => ({ id: 'bc'[i], address, join: first, dir: newFolder(), config }));
-  const others = await Promise.all(joining.map((options) => joinCluster(options)));
+  // These settings would not let it grow, and must not keep it from changing to the next.
+  await (await joinCluster({ id: 'a', peers: `a=${addresses[0]}`, dir, config })).stop();
+  const dirs = [dir, newFolder(), newFolder()];
+  const members = addresses.map((address, i) => ({ id: 'abc'[i], address, join: addresses, dir: dirs[i], config }));
+  const [a, ...others] = await Promise.all(members.map((options) => joinCluster(options)));
   const cli = fileURLToPath(new URL('cli.js', builtUrl('cli')));
   await outputOf(process.execPath, [cli, 'wait', '--dir', dir]);
   await a.stop();
   await others[0].kv.set('more', 1);
   expect((await others[1].kv.get('greeting')).value).toBe('hello');
   await Promise.all(others.map(({ stop }) => stop()));
-  await expect(joinCluster({ dir: joining[0].dir })).rejects.toThrow('is one of several members');
+  await expect(joinCluster({ dir: dirs[1] })).rejects.toThrow('is one of several members');
 });
 
 it('renews a lock through endpoints with a token and TLS, while the event loop is blocked', async () => {

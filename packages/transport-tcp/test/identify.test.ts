@@ -1,5 +1,6 @@
+import dns from 'node:dns';
 import { heartbeat } from '@raft/testing/internal';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { startListener, startNode } from './support/bench.js';
 
 const clusterSecret = 'a secret of enough length';
@@ -54,4 +55,16 @@ it('a stop ends a call of identify that gets no answer', async () => {
   const pending = node.transport.identify({ address: '127.0.0.1', port: listener.port }).catch((error) => error);
   await node.stop();
   expect(await pending).toMatchObject({ code: 'RAFT_STOPPED' });
+});
+
+it('identify reaches each address of a name, although the resolver always puts the same first', async () => {
+  const a = await startNode({}, { nodeId: 'a' });
+  const { port } = a.node.transport.address();
+  await startNode({ host: '127.0.0.2', port }, { nodeId: 'b' });
+  const addresses = ['127.0.0.1', '127.0.0.2'].map((address) => ({ address, family: 4 }));
+  using _lookup = vi.spyOn(dns, 'lookup').mockImplementation((_host, _options, done) => done(null, addresses));
+  const found = new Set();
+  for (let i = 0; i < 60 && found.size < 2; i++)
+    found.add(await a.node.transport.identify({ address: 'all.test', port }));
+  expect(found).toEqual(new Set('ab'));
 });

@@ -205,7 +205,7 @@ export interface MachineInfo {
 /** A disagreement between the configured or discovered peers and the stored membership. */
 export interface ClusterWarning {
   /** Only members of 0.14.0 report `notListed`. */
-  readonly kind: 'otherCluster' | 'otherData' | 'notMember' | 'notListed' | 'otherAddress';
+  readonly kind: 'otherCluster' | 'otherData' | 'notMember' | 'notListed' | 'otherAddress' | 'listsOnlyItself';
   readonly peer: string;
   /** `notice`: the configuration is out of date, and the cluster is not affected. */
   readonly level: 'degraded' | 'notice';

@@ -15,7 +15,7 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
     .requiredOption('-c, --config <file>', 'the configuration file: see docs/reference/configuration.md')
     .option(
       '--join <host:port>',
-      'with empty storage: ask the cluster of this member to add the node; may be repeated',
+      "the members' addresses, with commas or repeated; a node with empty storage joins their cluster",
       (place: string, earlier: string[] = []) => [...earlier, ...place.split(',')],
     )
     .description('run a node with a replicated map, until Ctrl-C; SIGHUP reloads the file')

@@ -47,7 +47,7 @@ export const nodeKeys = {
     [],
   ),
   join: key(
-    'Addresses of members of a running cluster. A node with empty storage then never bootstraps a cluster, but asks to be added to that one. A node that has data ignores them.',
+    "The members' addresses, the same list on all; or a name or load balancer that leads to them. A node with empty storage then never bootstraps a cluster, but asks to be added to that one. A node that has only ever run alone serves only if its own address is among them, and stops if another cluster answers at one.",
     list(word('HOST:PORT, such as 10.0.0.1:7000 or [fd00::1]:7000', /^(?:\[[\w:.%]+\]|[\w.-]+):\d{1,5}$/)),
     [],
   ),

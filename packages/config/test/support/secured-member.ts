@@ -27,6 +27,8 @@ export interface Settings {
   readonly etcd?: object;
   readonly admin_api?: object;
   readonly type?: 'tcp' | 'grpc';
+  /** Other top-level keys. */
+  readonly more?: object;
   /** Default: a cluster of one, whose member is `a`. */
   readonly cluster?: { readonly id: string; readonly peers: readonly { id: string; address: string; port: number }[] };
 }
@@ -45,6 +47,7 @@ export async function securedMember(pems: Pems, { type = 'tcp', cluster, ...sett
     security: { enable_mtls: true, ...files, ...settings.security },
     admin_api: { bind_port: admin, enable_auth: true, tls: { ...files, ...settings.admin }, ...settings.admin_api },
     etcd_api: { enabled: true, bind_port: etcd, tls: { ...files, ...settings.etcd } },
+    ...settings.more,
   };
   const file = fileWith(JSON.stringify(config));
   const lines: Line[] = [];

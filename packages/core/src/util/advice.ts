@@ -11,6 +11,13 @@ export function backupAdvice(whom: string): string {
   return `back up ${whom} with backup({ consistency: 'local' }) and copy the backup to another machine`;
 }
 
+/** How a node with empty storage becomes a member. Without `join`, one that lists only itself would start a cluster. */
+export function startAsNew(discovery: unknown, id: string): string {
+  return discovery === undefined
+    ? "start it with the members' addresses in join"
+    : `start it, then run addNode('${id}') on a member unless it has joined`;
+}
+
 const recovery =
   `first ${backupAdvice('each survivor')}, then stop the survivors and run recoverCluster() on the one with the longest log, ` +
   'or restore the newest backup if their disks are gone (see docs/guides/operations.md#disaster-recovery); ' +

@@ -9,6 +9,10 @@ export function isLoopback({ address }: Addressed): boolean {
   return /^(127\.|::1$)/.test(address);
 }
 
+export function isLocal(place: Addressed): boolean {
+  return isLoopback(place) || place.address === 'localhost';
+}
+
 /** An IP address that is not loopback. A host name could be either. */
 export function isRemote(place: Addressed): boolean {
   return isIP(place.address) !== 0 && !isLoopback(place);

@@ -59,7 +59,7 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
     !settings.hasOwn?.discovery
   ) {
     if (id !== undefined) throw idWithoutPeers();
-    // A single member opens no Raft port. This placeholder address is replaced once `peers` is given.
+    // A single member opens no Raft port. This placeholder address is replaced once the member has another.
     const own = { id: node_id, address: '127.0.0.1', port: 7_000 };
     return [{ node_id, bind_addr: own.address, peers: [own], transport: { type: 'memory' } }, ...sources];
   }

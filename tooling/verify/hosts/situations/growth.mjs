@@ -36,7 +36,7 @@ function growing(family, protection) {
       const raft = (id, ...args) => site.raft(id, ['--dir', dataOf(site, id), ...args]).succeeds();
       const securities = new Map();
       for (const id of ids) securities.set(id, await protection(site, id));
-      /** Starts the first member, or one that joins `through` others. @param {string} id @param {string[]} through */
+      /** Starts a member with `through` in its join list, or else as a new cluster of one. @param {string} id @param {string[]} through */
       const deploy = (id, ...through) => {
         const address = placeOf(id);
         const place = through.length === 0 ? { peers: `${id}=${address}` } : { address, join: through.map(placeOf) };
@@ -53,8 +53,8 @@ function growing(family, protection) {
 
       deploy('a');
       await site.resumes('the first member starts');
-      deploy('b', 'a');
-      deploy('c', 'a');
+      await site.kill('a');
+      for (const id of ['a', 'b', 'c']) deploy(id, 'a', 'b', 'c');
       await allVote('two members join it');
       deploy('d', 'b');
       deploy('e', 'c', 'd');

@@ -16,8 +16,6 @@ import type { ContextWith } from '../shared/shared-parts.js';
 export interface JoinServerParts extends ContextWith<'peerRpc' | 'peers'> {
   readonly automaticChanges: AutomaticChanges;
   readonly leaderRpc: LeaderRpc;
-  /** Called for a joining node that was restored from the same backup as this cluster, and so need not catch up. */
-  onRestoredPeer(id: string): void;
 }
 
 /**
@@ -39,13 +37,13 @@ export class JoinServer {
 
   /** A registry or a backup vouches for the node. Any member forwards the request to the leader. */
   async #join(id: string, { address, port, source }: JoinRequest): Promise<string> {
-    const { replica, leaderRpc, options, onRestoredPeer } = this.#parts;
-    if (source === sourceOf(replica.configuration.origin)) onRestoredPeer(id);
-    else if (replica.wasRemoved(id)) {
+    const { replica, leaderRpc, options } = this.#parts;
+    const isRestored = source === sourceOf(replica.configuration.origin);
+    if (!isRestored && replica.wasRemoved(id)) {
       return `node '${id}' was removed from this cluster; run addNode('${id}') to add it again`;
     }
     const limits = { timeoutMs: options.membershipTimeoutMs, repeatable: true };
-    await leaderRpc.call('addNode', { member: { id, address, port } }, limits);
+    await leaderRpc.call('addNode', { member: { id, address, port }, ...(isRestored && { isRestored }) }, limits);
     return '';
   }
 

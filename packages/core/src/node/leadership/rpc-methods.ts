@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/base';
 import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
+import type { Autopilot } from '../membership/autopilot.js';
 import type { Departures } from '../membership/departures.js';
 import type { Membership } from '../membership/membership.js';
 import type { LeaderHandlers } from './leader-rpc.js';
@@ -17,12 +18,16 @@ type Handler<M extends LeaderMethod> = (args: LeaderArguments<M>, timeoutMs: num
 /** The handlers that the leader runs for members' requests. */
 export function leaderMethods(
   membership: Membership,
+  autopilot: Pick<Autopilot, 'expedite'>,
   departures: Departures,
   transfers: Transfers,
   barrier: Handler<'barrier'>,
 ): LeaderHandlers {
   const methods: { readonly [M in LeaderMethod]: Handler<M> } = {
-    addNode: ({ member, ...options }, timeoutMs) => membership.add(member, timeoutMs, options),
+    addNode: ({ member, isRestored, ...options }, timeoutMs) => {
+      if (isRestored === true) autopilot.expedite(member.id);
+      return membership.add(member, timeoutMs, options);
+    },
     addJoiner: (node, timeoutMs) => membership.join(node, timeoutMs),
     removeNode: ({ id, ...options }, timeoutMs) => membership.remove(id, timeoutMs, options),
     promoteNode: ({ id, ...options }, timeoutMs) => membership.promote(id, timeoutMs, options),

@@ -62,6 +62,10 @@ export class Autopilot {
     this.expedited.add(id);
   }
 
+  isExpedited(id: string): boolean {
+    return this.expedited.has(id);
+  }
+
   private trackLearners({ learners }: Configuration, now: number): void {
     for (const id of this.expedited) if (this.parts.replica.isVoter(id)) this.expedited.delete(id);
     const healthy = learners.filter((id) => this.hasCaughtUp(id, now));

@@ -2,7 +2,7 @@ import { type Configuration, type PeerAddress, RaftError } from '@raft/base';
 import type { Replica } from '../../consensus/replica.js';
 import { memberOf } from '../../log/configuration.js';
 import { placeText } from '../../log/places.js';
-import { isLoopback, isRemote } from '../../util/loopback.js';
+import { isLocal, isRemote } from '../../util/loopback.js';
 import { statusOf } from '../loop/failure-detector.js';
 import { type Plan, planAdd } from './changes.js';
 
@@ -18,8 +18,6 @@ export function planJoin(node: PeerAddress, replica: Replica): Plan {
   };
 }
 
-const isLocal = (node: PeerAddress): boolean => isLoopback(node) || node.address === 'localhost';
-
 function addressObstacle(node: PeerAddress, { members }: Configuration): string | null {
   const { id } = node;
   const namesake = members.find((member) => member.id === id);
@@ -31,7 +29,7 @@ function addressObstacle(node: PeerAddress, { members }: Configuration): string 
   }
   const local = isRemote(node) ? members.find(isLocal) : undefined;
   if (local !== undefined) {
-    return `member '${local.id}' has the loopback address ${placeText(local)}, at which '${id}' cannot reach it: restart it with its address in peers, or run updateNode('${local.id}')`;
+    return `member '${local.id}' has the loopback address ${placeText(local)}, at which '${id}' cannot reach it: restart it with an address that others can reach, or run updateNode('${local.id}')`;
   }
   const holder = members.find((member) => placeText(member) === placeText(node))?.id;
   if (holder === undefined) return null;

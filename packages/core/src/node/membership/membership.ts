@@ -25,13 +25,14 @@ import {
   planUpdate,
   waitsForVacancy,
 } from './changes.js';
+import { checkMayGrow } from './first-member.js';
 import { planJoin } from './join-plan.js';
 import type { NewMembers } from './new-members.js';
 import { leadershipLost, rejection } from './rejections.js';
 import { checkVotersWrite } from './write-check.js';
 
-export interface MembershipParts extends ContextWith<'driver' | 'conditions' | 'capabilities'> {
-  readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
+export interface MembershipParts extends ContextWith<'driver' | 'conditions' | 'capabilities' | 'peers'> {
+  readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp' | 'isExpedited'>;
   readonly newMembers: NewMembers;
   readonly addressCheck: AddressCheck;
   /** Ends the leader tasks before a change that costs this node its leadership. */
@@ -283,6 +284,7 @@ export class Membership {
       await this.confirmLeadership(timeoutMs, options);
       return { index: actual };
     }
+    checkMayGrow(this.parts, planned);
     checkConfigurationSize(replica.configuration, planned, this.parts.capabilities.limit);
     const needsCheck = this.checkAllowed(planned);
     if (options?.dryRun === true) {

@@ -3,7 +3,7 @@ import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.
 import { MemoryRegistry, memoryDiscovery, memoryTransport } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
-import { at, grown, membersOn, onPort, untilMembers } from '../support/growing.js';
+import { at, balanced, grown, membersOn, onPort, untilMembers, withIdOnly } from '../support/growing.js';
 
 describe('a node with join', () => {
   it('becomes a voter through any member, beside others that join, and nobody logs a warning', async () => {
@@ -18,7 +18,31 @@ describe('a node with join', () => {
     for (const node of cluster.nodes.values()) expect(node.clusterInfo().warnings).toBeUndefined();
   });
 
-  it('ignores the option once it has data', async () => {
+  it.each(['abc', 'dezb'])('joins through a load balancer before %s', async (ids) => {
+    await using cluster = await grown('bc');
+    for (const id of 'de') {
+      await cluster.start(id, { join: 'balancer:1', transport: balanced(onPort(cluster, addressOf(id)), ids) });
+    }
+    await untilMembers(cluster, 'a', 'a,b,c,d,e');
+  });
+
+  it('joins at the own address of a member that answers only with its id', async () => {
+    await using cluster = await grown('bc');
+    await cluster.start('d', { join: [at('d'), at('b')], transport: withIdOnly(onPort(cluster, addressOf('d'))) });
+    await untilMembers(cluster, 'a', 'a,b,c,d');
+  });
+
+  it('joins from a new address under a removed id, which the members still have in peers', async () => {
+    await using cluster = await TestCluster.start([...'abc'], { stabilizationTimeMs: 100 });
+    await cluster.node('a').barrier();
+    await cluster.node('c').stop();
+    await cluster.node('a').removeNode('c');
+    cluster.storages.delete('c');
+    await cluster.start('c', { peers: [], join: at('b'), transport: onPort(cluster, addressOf('z')) });
+    await untilMembers(cluster, 'c', 'a,b,c');
+  });
+
+  it('stays in the cluster that it has joined, and warns, if another runs at an address', async () => {
     await using cluster = await grown('bc');
     await using other = await cluster.start('z', { peers: [addressOf('z')] });
     const { index } = cluster.node('a').configuration();
@@ -26,6 +50,8 @@ describe('a node with join', () => {
     const again = await cluster.start('c', { join: at('z') });
     expect((await again.apply({ add: 1 })).value).toBe(101);
     expect([again.configuration().index, membersOn(other)]).toEqual([index, 'z']);
+    await until(() => again.clusterInfo().warnings !== undefined);
+    expect(again.clusterInfo().warnings).toMatchObject([{ kind: 'otherCluster', peer: 'z', level: 'degraded' }]);
   });
 
   it('never bootstraps a cluster, even if peers lists only itself, and says what it waits for', async () => {

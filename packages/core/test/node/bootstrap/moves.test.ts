@@ -154,10 +154,11 @@ it('a member that has missed the move of its leader finds it where another membe
 
 it.each([
   ['all initial members', 'abc'],
-  ['only itself', 'a'],
+  ['only itself, with join', 'a'],
 ])('members without peers restart, move and are replaced, and one that lists %s notes nothing', async (_, ids) => {
   await using sites = await Sites.form(ids);
-  const { node } = sites.members.a!;
+  const { node } = ids === 'a' ? await sites.restart('a', { join: 'a.live:7000' }) : sites.members.a!;
+  await node.barrier();
   for (const id of 'de') {
     await sites.start('live', id, {});
     await node.addNode(id, `${id}.live`, 7000);

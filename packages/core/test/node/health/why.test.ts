@@ -17,7 +17,7 @@ describe('why()', () => {
   it('explains a node that waits to be added', async () => {
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('d', { peers: [] });
-    expect(node.why()).toMatch(/belongs to no cluster yet: run addNode.* set join to a member's address/);
+    expect(node.why()).toMatch(/belongs to no cluster yet: run addNode.* set join to the members' addresses/);
   });
 
   it('explains a node that was to bootstrap, but found an existing cluster', async () => {

@@ -1,4 +1,4 @@
-import { memoryTransport } from '../../../src/index.js';
+import { memoryTransport, type Transport } from '../../../src/index.js';
 import { addressOf, TestCluster, until } from './cluster.js';
 
 export const at = (id: string): string => `memory:${addressOf(id).port}`;
@@ -32,4 +32,16 @@ export async function grown(joiners: string, overrides = {}, first = 'a'): Promi
   const all = [first, ...joiners].sort();
   for (const id of all) await untilMembers(cluster, id, all.join());
   return cluster;
+}
+
+/** A transport for which each request to the host `balancer` reaches the next of the nodes `ids`. */
+export function balanced(inner: Transport, ids: string): Transport {
+  let count = 0;
+  const behind = (place) => (place.address === 'balancer' ? addressOf(ids[count++ % ids.length]) : place);
+  return { ...inner, identify: (place) => inner.identify(behind(place)) };
+}
+
+/** A transport that learns only the id at an address, as from a member of 0.14.0. */
+export function withIdOnly(inner: Transport): Transport {
+  return { ...inner, identify: async (place) => (await inner.identify(place)).id };
 }

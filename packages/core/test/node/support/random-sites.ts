@@ -45,6 +45,11 @@ export class RandomSites {
     for (const id of this.initial) this.siteOf[id] = 'live';
     await Promise.all([...this.initial].map((id) => this.sites.start('live', id, this.settingsOf(id))));
     await this.serves();
+    if (this.initial === 'a') {
+      this.joins.a = `${this.addressOf('a')}:${port}`;
+      await this.sites.restart('a', { peers: [], ...this.settingsOf('a') });
+      await this.serves();
+    }
     while (this.ids.length < 3) await this.grow('join');
   }
 

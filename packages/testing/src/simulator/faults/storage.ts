@@ -109,7 +109,8 @@ export const wipes: FaultKind = {
       host.crash('and is wiped');
       host.harmed('wiped');
       host.disk.wipe();
-      host.forgetsPeers = rng.chance(0.6);
+      // The only initial member may not keep its `peers` once the cluster has grown.
+      host.forgetsPeers = rng.chance(0.6) || world.plan.nodes === 1;
       world.coverage.wipes++;
       host.startLater(rng.scaled(100, 5_000));
     });

@@ -4,6 +4,8 @@ import type { SimulatedProcess } from '../run.js';
 
 export class SimulatedEndpoint implements Endpoint {
   context: TransportContext | null = null;
+  /** Lets the only initial member grow its cluster without the restart with `join`. It loses its `peers` with its disk. */
+  readonly isInProcess: boolean;
   private readonly peers = new Map<string, PeerAddress>();
   /** The addresses that peers advertised, for responding to a peer that was never added. */
   private readonly heard = new Map<string, PeerAddress>();
@@ -16,6 +18,7 @@ export class SimulatedEndpoint implements Endpoint {
     readonly run: SimulatedProcess,
   ) {
     this.place = host.address;
+    this.isInProcess = host.world.plan.nodes === 1 && host.isFounder && !host.forgetsPeers;
   }
 
   async start(context: TransportContext): Promise<void> {

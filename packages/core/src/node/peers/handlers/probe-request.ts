@@ -2,16 +2,17 @@ import { release15 } from '@raft/base/helpers';
 import { type PeerIdentity, parseBootId } from '../../../consensus/state/peer-identity.js';
 import { originOf } from '../../loop/own-cluster.js';
 import type { ProbeReport, ProbeRequest } from '../../loop/peer-payloads.js';
-import { skipToPlace } from '../rules/addresses.js';
+import { answerFormerMember, skipToPlace } from '../rules/addresses.js';
 import { activeProcess, notePlace } from '../rules/processes.js';
 import type { PeerTable } from '../state/peer-table.js';
 
-/** The response goes to the dialled address, wherever the requester says it is. */
+/** The response goes to the dialled address, wherever a member says it is. */
 export function handleProbe(table: PeerTable, from: PeerIdentity, request: ProbeRequest): ProbeReport {
   const peer = table.of(from.id);
   const place = request.at ?? request;
   notePlace(peer, from.life, place);
   skipToPlace(table, peer, from.life, place);
+  answerFormerMember(table, peer, place);
   return reportFor(table, from, request);
 }
 

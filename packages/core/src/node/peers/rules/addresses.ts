@@ -5,6 +5,7 @@
  */
 import type { PeerAddress } from '@raft/base';
 import { memberOf } from '../../../log/configuration.js';
+import { isAddress, isDialable } from '../../../log/member-checks.js';
 import { isSamePlace } from '../../../log/places.js';
 import type { Place } from '../../loop/peer-payloads.js';
 import type { Peer } from '../state/peer.js';
@@ -81,9 +82,9 @@ export function isThere({ node }: PeerTable, { link, stored, hasAnswered }: Peer
   return stored !== null && hasAnswered && now - (link?.outage?.since ?? now) < node.options.electionTimeoutMinMs;
 }
 
-/** The addresses at which the member is looked for; none if it is no member. */
+/** The addresses at which a member, or one that was removed, is looked for. */
 export function candidates(table: PeerTable, peer: Peer): Place[] {
-  if (peer.stored === null) return [];
+  if (peer.stored === null) return formerPlaces(table, peer);
   const foreign = foreignProcess(table, peer)?.place;
   return [
     peer.stored,
@@ -132,4 +133,17 @@ function tryPlace(table: PeerTable, peer: Peer, place: Place): void {
 function dial({ node }: PeerTable, peer: Peer, { address, port }: Place): void {
   peer.dialled = { address, port };
   node.transport.addPeer({ id: peer.id, address, port });
+}
+
+/** A removed member may ask to join from a new address, while `peers` still has its old one. It has no place to take over. */
+export function answerFormerMember(table: PeerTable, peer: Peer, place: Place): void {
+  if (formerPlaces(table, peer).length === 0 || peer.hasResponded || isAmong(place, [peer.dialled])) return;
+  if (isAddress(place.address) && isDialable(place.address)) tryPlace(table, peer, place);
+}
+
+/** The address that `peers` still has for a removed member, unless a registry supplies addresses. */
+function formerPlaces(table: PeerTable, peer: Peer): Place[] {
+  const isFormer = peer.stored === null && table.registry === null && table.node.replica.wasRemoved(peer.id);
+  const place = isFormer ? configuredPlace(table, peer) : undefined;
+  return place === undefined ? [] : [place];
 }
