@@ -1,5 +1,6 @@
 import { it } from 'vitest';
 import { rounds } from '../../../../../tooling/vitest/rounds.ts';
+import { RandomCopies } from '../support/random-copies.js';
 import { RandomSites, setups } from '../support/random-sites.js';
 
 type Step = (cluster: RandomSites) => Promise<void>;
@@ -35,13 +36,20 @@ const steps: Record<string, Step> = {
   async deploy(cluster) {
     for (const id of cluster.up) await restart(cluster, id);
   },
-  /** All run, because one that missed every move could not tell the others from a test system. */
   async rollingMove(cluster) {
     await startAll(cluster);
     for (const id of cluster.up) {
       await restart(cluster, id, { moves: true });
       await cluster.serves();
     }
+  },
+  async jointMove(cluster) {
+    const { up } = cluster;
+    await Promise.all(up.map((id) => cluster.stop(id)));
+    const share = cluster.pick([0.5, 1]);
+    for (const id of cluster.ids) if (cluster.random() < share) cluster.relocate(id);
+    cluster.listAllIn(cluster.pick(['peers', 'join']));
+    for (const id of cluster.ids) await cluster.pause().then(() => cluster.start(id));
   },
   async stayDown(cluster) {
     if (cluster.hasSpare) await cluster.stop(cluster.up[0]!);
@@ -51,6 +59,7 @@ const steps: Record<string, Step> = {
     const id = cluster.up[0]!;
     await cluster.stop(id);
     await cluster.pause();
+    if (cluster.random() < 0.5) await cluster.loseDisk(id);
     await cluster.serves();
     if (cluster.random() < 0.5) cluster.relocate(id);
     await cluster.replace(id);
@@ -67,24 +76,38 @@ const steps: Record<string, Step> = {
 };
 
 const first = Number(process.env.RAFT_LIFE_SEEDS_FROM ?? 1);
-const seeds = Array.from({ length: Number(process.env.RAFT_LIFE_SEEDS ?? rounds(45)) }, (_, i) => first + i);
+const seeds = Array.from({ length: Number(process.env.RAFT_LIFE_SEEDS ?? rounds(27)) }, (_, i) => first + i);
 
-it.each(seeds.map((seed) => [setups[seed % setups.length]!, seed] as const))(
+const lives = seeds.map((seed) => [setups[seed % setups.length]!, seed] as const);
+
+/** Takes `count` random steps. `before` runs before each, and returns what it has done. */
+async function live(cluster: RandomSites, count: number, before?: () => Promise<string>): Promise<void> {
+  const done: string[] = [];
+  try {
+    await cluster.form();
+    for (const name of [...Array.from({ length: count }, () => cluster.pick(Object.keys(steps))), 'startAll']) {
+      if (before !== undefined) done.push(await before());
+      done.push(name);
+      await steps[name]!(cluster);
+      await cluster.serves();
+    }
+    await cluster.sites.expectUnharmed();
+  } catch (cause) {
+    const reasons = cluster.up.map((id) => cluster.nodeOf(id).why());
+    throw new Error([`after ${done.join(', ')}:`, ...reasons].join('\n'), { cause });
+  }
+}
+
+it.each(lives)(
   'a cluster with %s serves after random joins, moves, replacements and outages: seed %i',
   async (setup, seed) => {
     await using cluster = new RandomSites(seed, setup);
-    const done: string[] = [];
-    try {
-      await cluster.form();
-      for (const name of [...Array.from({ length: 8 }, () => cluster.pick(Object.keys(steps))), 'startAll']) {
-        done.push(name);
-        await steps[name]!(cluster);
-        await cluster.serves();
-      }
-    } catch (cause) {
-      const reasons = cluster.up.map((id) => cluster.nodeOf(id).why());
-      throw new Error([`after ${done.join(', ')}:`, ...reasons].join('\n'), { cause });
-    }
-    await cluster.sites.expectUnharmed();
+    await live(cluster, 8);
   },
 );
+
+it.each(lives)('a cluster with %s is not harmed by copies that run meanwhile: seed %i', async (setup, seed) => {
+  await using cluster = new RandomSites(seed, setup);
+  using copies = new RandomCopies(cluster);
+  await live(cluster, 4, () => copies.step());
+});

@@ -4,7 +4,7 @@ import { port } from './address-network.js';
 import { after, until } from './clock.js';
 import { at, type Host, type Settings, Sites } from './sites.js';
 
-/** Who knows the members' addresses. Only the initial members have `peers`, and keep them correct. */
+/** How the cluster begins. Members that come later have the shared `join` list, unless there is a registry. */
 export const setups = ['three initial members', 'one initial member', 'a registry'] as const;
 
 /** A cluster whose members are started, stopped and moved by their ids, with the settings that an operator would give them. */
@@ -13,15 +13,17 @@ export class RandomSites {
   readonly down = new Set<string>();
   readonly random: () => number;
   private readonly registry: MemoryRegistry | null;
-  private readonly initial: string;
+  /** The members in the option `peers`, and those of them that have the option. All others have `join`. */
+  private listed: string[];
+  private withPeers: string[];
   private readonly siteOf: Record<string, string> = {};
-  private readonly joins: Record<string, string> = {};
   private moves = 0;
 
   constructor(seed: number, setup: (typeof setups)[number]) {
     this.random = seededRandom(seed);
     this.registry = setup === 'a registry' ? new MemoryRegistry() : null;
-    this.initial = setup === 'one initial member' ? 'a' : 'abc';
+    this.listed = setup === 'one initial member' ? ['a'] : ['a', 'b', 'c'];
+    this.withPeers = this.listed;
     const delayMs = this.pick([1, 1, 20]);
     this.sites.network.delayMs = () => delayMs;
   }
@@ -42,8 +44,13 @@ export class RandomSites {
   }
 
   async form(): Promise<void> {
-    for (const id of this.initial) this.siteOf[id] = 'live';
-    await Promise.all([...this.initial].map((id) => this.sites.start('live', id, this.settingsOf(id))));
+    for (const id of this.listed) this.siteOf[id] = 'live';
+    await Promise.all(this.listed.map((id) => this.sites.start('live', id, this.settingsOf(id))));
+    await this.serves();
+    if (this.listed.length > 1) return;
+    this.listAllIn('join');
+    await this.stop('a');
+    await this.start('a');
     await this.serves();
     if (this.initial === 'a') {
       this.joins.a = `${this.addressOf('a')}:${port}`;
@@ -51,6 +58,12 @@ export class RandomSites {
       await this.serves();
     }
     while (this.ids.length < 3) await this.grow('join');
+  }
+
+  /** From their next start, all members have the addresses of all in this option. */
+  listAllIn(option: 'peers' | 'join'): void {
+    this.listed = this.ids;
+    this.withPeers = option === 'peers' ? this.listed : [];
   }
 
   pick<T>(list: readonly T[]): T {
@@ -93,8 +106,7 @@ export class RandomSites {
     const id = String.fromCharCode('a'.charCodeAt(0) + Object.keys(this.siteOf).length);
     const [asked] = this.up;
     this.siteOf[id] = 'live';
-    if (how === 'join') this.joins[id] = `${this.addressOf(asked!)}:${port}`;
-    await this.sites.start('live', id, this.settingsOf(id));
+    await this.sites.start('live', id, how === 'join' || this.registry !== null ? this.settingsOf(id) : {});
     if (how === 'addNode' && this.registry === null) await this.nodeOf(asked!).addNode(id, this.addressOf(id), port);
     await this.votes(id);
   }
@@ -102,11 +114,18 @@ export class RandomSites {
   /** Starts the stopped member with empty storage. */
   async replace(id: string): Promise<void> {
     const [asked] = this.up;
-    this.joins[id] = `${this.addressOf(asked!)}:${port}`;
+    this.withPeers = this.withPeers.filter((other) => other !== id);
     const replaced = this.nodeOf(asked!).replaceNode(id, this.addressOf(id), port);
-    await Promise.all([replaced, after(1_500).then(() => this.sites.start(this.siteOf[id]!, id, this.settingsOf(id)))]);
+    await Promise.all([replaced, after(1_500).then(() => this.startEmpty(id))]);
     this.down.delete(id);
     await this.votes(id);
+  }
+
+  /** The stopped member returns without its disk and with its usual settings, before the operator knows of it. */
+  async loseDisk(id: string): Promise<void> {
+    const { node } = await this.startEmpty(id);
+    await this.pause();
+    await node.stop({ graceful: false });
   }
 
   async remove(id: string): Promise<void> {
@@ -131,15 +150,19 @@ export class RandomSites {
     await this.sites[Symbol.asyncDispose]();
   }
 
-  private addressOf(id: string): string {
+  addressOf(id: string): string {
     return at(this.siteOf[id]!, id).address;
   }
 
-  /** A member keeps its `join` for later starts, although that address may be gone. */
-  private settingsOf(id: string): Settings {
+  /** The settings are always up to date, but a running member has those of its start. */
+  settingsOf(id: string): Settings {
     if (this.registry !== null) return { registry: this.registry, bootstrapExpect: 3 };
-    if (id in this.joins) return { join: this.joins[id] };
-    return this.initial.includes(id) ? { peers: [...this.initial].map((one) => at(this.siteOf[one]!, one)) } : {};
+    if (this.withPeers.includes(id)) return { peers: this.listed.map((one) => at(this.siteOf[one]!, one)) };
+    return { join: [...new Set([...this.ids, id])].map((one) => `${this.addressOf(one)}:${port}`) };
+  }
+
+  private startEmpty(id: string): Promise<Host> {
+    return this.sites.start(this.siteOf[id]!, id, this.settingsOf(id));
   }
 
   private votes(id: string): Promise<void> {
