@@ -23,6 +23,7 @@ const move =
     return async () => {
       for (const node of moved) await cluster.relocate(node);
       await cluster.startAll(moved);
+      if (!isAll) await cluster.update(victim);
       return moved.every(({ port }, i) => port !== ports[i]);
     };
   };

@@ -132,6 +132,15 @@ export class Cluster {
     );
   }
 
+  /** Stores the node's new address. @param {NodeProcess} node */
+  update({ id, host, port }) {
+    return this.change(
+      `${id} has its new address`,
+      (leader) => leader.call('updateNode', [id, host, port]),
+      ({ members }) => members.some((member) => member.id === id && member.port === port),
+    );
+  }
+
   /** @param {string} id */
   remove(id) {
     return this.change(

@@ -85,6 +85,7 @@ function methodsOf(node) {
     stop: () => node.stop(),
     addNode: node.addNode.bind(node),
     removeNode: node.removeNode.bind(node),
+    updateNode: node.updateNode.bind(node),
     replaceNode: node.replaceNode.bind(node),
     transferLeadership: node.transferLeadership.bind(node),
   };

@@ -10,7 +10,7 @@ import { restores } from './restores.mjs';
 export const catalog = { ...faults, ...accidents, ...restores, ...recipeFaults, ...databaseFaults };
 
 /** Faults whose heal only starts nodes, which can be done while a second fault lasts. */
-const restarts = ['kill', 'bit-flip', 'truncation', 'lost-disk', 'old-copy', 'move-one'];
+const restarts = ['kill', 'bit-flip', 'truncation', 'lost-disk', 'old-copy'];
 
 /**
  * Begins the faults in order, holds and heals them, waits until the cluster is complete again, and audits the round's writes.
