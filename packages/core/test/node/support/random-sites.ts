@@ -52,11 +52,6 @@ export class RandomSites {
     await this.stop('a');
     await this.start('a');
     await this.serves();
-    if (this.initial === 'a') {
-      this.joins.a = `${this.addressOf('a')}:${port}`;
-      await this.sites.restart('a', { peers: [], ...this.settingsOf('a') });
-      await this.serves();
-    }
     while (this.ids.length < 3) await this.grow('join');
   }
 
