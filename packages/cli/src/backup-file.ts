@@ -33,15 +33,8 @@ export async function* readBackup(
   io: Terminal,
 ): AsyncGenerator<Uint8Array> {
   const size = isStandardInput(file) ? undefined : (await stat(file)).size;
-  yield* decrypted(withProgress(isStandardInput(file) ? io.input() : createReadStream(file), io, size), keys);
-}
-
-export async function* decrypted(
-  backup: AsyncIterable<Uint8Array>,
-  keys: readonly EncryptionKey[],
-): AsyncGenerator<Uint8Array> {
   try {
-    yield* decryptBackup(backup, keys);
+    yield* decryptBackup(withProgress(isStandardInput(file) ? io.input() : createReadStream(file), io, size), keys);
   } catch (error) {
     if (!(error instanceof RaftError) || error.details.keyId === undefined) throw error;
     throw invalidArgument(`${error.message}: pass the file of that key with --backup-key`);

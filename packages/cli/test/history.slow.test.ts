@@ -141,7 +141,7 @@ it('restores a class, after a start with other code was refused', async () => {
   for (const add of [1, 2, 999]) await first.apply({ add });
   await first.stop();
   const dir = await restored(backups, await indexOf(backups, '{"add":999}'));
-  await expect(member(dir, backups, { stateMachine: new Sum(2) })).rejects.toThrow('start the code that ran then');
+  await expect(member(dir, backups, { stateMachine: new Sum(2) })).rejects.toThrow('does not replay its log as before');
   const node = await member(dir, backups, { stateMachine: new Sum() });
   expect((await node.read(null)).value).toBe(3);
 });

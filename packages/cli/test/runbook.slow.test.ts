@@ -1,10 +1,19 @@
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 // `raft start` loads it on demand, and compiling it must not count towards the wait for the first write.
 import '@raft/node/internal';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { freePortFlags, variablesOf } from './support/init.js';
 import { raft } from './support/shell.js';
 
@@ -21,6 +30,9 @@ const nodes = new Map();
 const patiently = { timeout: 30_000, interval: 100 };
 const certifying = { n2: 'raft certs renew n2 10.0.0.4', n4: 'raft certs issue n4 10.0.0.4' };
 let movedAside = 0;
+/** That of the scheduled backups, and the index for `raft restore --before`. */
+const backupKey = 'cd'.repeat(32);
+let mistake = '';
 
 afterAll(async () => {
   await stop(...nodes.keys());
@@ -51,6 +63,7 @@ function configure(ids, securityOf = () => ({}), listed = ids) {
       autopilot: { stabilization_time: '100ms' },
       storage: { path: join(folder, id) },
       security: securityOf(id),
+      backup: { directory: join(folder, 'backups'), encryption_key: backupKey },
     };
     if (!nodes.get(id).running) writeFileSync(join(folder, `${id}.yaml`), JSON.stringify({ consensus }));
   }
@@ -71,6 +84,8 @@ function printed(command, id) {
     if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1])?.port}`;
     if (word.endsWith('.yaml')) return join(folder, `${id}.yaml`);
     if (word === 'n1' && words[0] === 'certs') return id;
+    if (word === 'INDEX') return mistake;
+    if (word === 'backups') return join(folder, word);
     if (word === 'SIZE') return '64MiB';
     if (word === '10.0.0.1') return '127.0.0.1';
     return word.includes('.backup') || word === 'backup-key' || word.startsWith('certs/') ? join(folder, word) : word;
@@ -221,6 +236,16 @@ it('the procedures of the runbook work as they are printed', async () => {
   await run('raft storage compact -c n1.yaml');
   moveAside(...three);
   for (const id of three) await run('raft restore cluster.backup -c n1.yaml', id);
+  start(...three);
+  await expectCluster(...three);
+
+  expect((await raft(['kv', 'del', 'kept'], envOf('n1'))).code).toBe(0);
+  appendFileSync(join(folder, 'backup-key'), `\n${backupKey}`);
+  const wrongLine = async () => /^(\d+) .*"delete".*"kept"/m.exec((await run('raft history backups --since 10m')).out);
+  mistake = (await vi.waitUntil(wrongLine, patiently))[1];
+  await stop(...three);
+  moveAside(...three);
+  for (const id of three) await run('raft restore backups --before INDEX -c n1.yaml', id);
   start(...three);
   await expectCluster(...three);
 

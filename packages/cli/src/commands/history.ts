@@ -1,16 +1,14 @@
-import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
-import { epochMsOf, invalidArgument } from '@raft/base/helpers';
+import { epochMsOf } from '@raft/base/helpers';
 import { parseDuration } from '@raft/base/internal';
 import { EntryType, type StoredEntry } from '@raft/core';
 import { HistoryFiles } from '@raft/core/storage';
 import type { EncryptionKey } from '@raft/security';
 import { type Command, InvalidArgumentError } from 'commander';
-import { backupKeyOption, backupKeysOf, decrypted } from '../backup-file.js';
+import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import { commandIn, versionChangeIn } from '../logged-command.js';
-import { printable } from '../output/terminal.js';
+import { printable, type Terminal } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 
 const timeExample = 'a time with its zone, such as 2030-01-31T09:15:00Z';
@@ -37,20 +35,8 @@ function durationOrTime(text: string): number {
   throw new InvalidArgumentError(`It must be a duration such as 10m, or ${timeExample}.`);
 }
 
-const historyIn = (path: string, keys: readonly EncryptionKey[]): Promise<HistoryFiles> =>
-  HistoryFiles.open(path, (file) => decrypted(createReadStream(file), keys));
-
-/** The history file to restore. Undefined without `before`, when `path` must be a backup. */
-export async function pastIn(path: string, before: number | Date | undefined, keys: readonly EncryptionKey[]) {
-  if (before !== undefined) {
-    const past = await (await historyIn(path, keys)).find(before);
-    return { ...past, name: `${past.path} up to entry ${past.index} of ${new Date(past.created).toISOString()}` };
-  }
-  if (!(await stat(path)).isDirectory()) return undefined;
-  throw invalidArgument(
-    `${path} is a directory: name a backup in it, or pass --before with an index from raft history`,
-  );
-}
+export const historyIn = (path: string, keys: readonly EncryptionKey[], io: Terminal): Promise<HistoryFiles> =>
+  HistoryFiles.open(path, (file) => readBackup(file, keys, { ...io, progress() {} }));
 
 /** Undefined for an entry that is neither a command nor a new version of the application. */
 function contentOf({ command, type, data }: StoredEntry): { machine?: string; command: string } | undefined {
@@ -72,16 +58,13 @@ export function addHistoryCommand(program: Command, { io, act }: Shell): void {
     .action(
       act(async (path: string, { since = 0 }: { since?: number }, command: Command) => {
         const { print } = Invocation.of(command, io);
-        const history = await historyIn(path, await backupKeysOf(command, io.env));
-        const show = (entry: StoredEntry): void => {
+        const history = await historyIn(path, await backupKeysOf(command, io.env), io);
+        const stretches = await history.scan(since, (entry) => {
           const content = contentOf(entry);
-          if (content === undefined) return;
+          if (content === undefined) return io.signal.aborted;
           const time = new Date(entry.wallTime).toISOString();
           if (print.isStructured) print.item({ index: entry.index, time, ...content });
           else io.out(`${entry.index}  ${time}  ${printable(Object.values(content).join(' '))}\n`);
-        };
-        const stretches = await history.scan(since, (entry) => {
-          show(entry);
           return io.signal.aborted;
         });
         if (io.signal.aborted) throw new Error('interrupted: the list is incomplete');

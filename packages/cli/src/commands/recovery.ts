@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { invalidArgument } from '@raft/base/helpers';
-import type { ConfiguredStorage, ResolvedConfig } from '@raft/config';
+import type { ResolvedConfig } from '@raft/config';
 import { forOperators } from '@raft/config/words';
 import { memoryStorage, RaftNode } from '@raft/core';
 import type { EncryptionKey } from '@raft/security';
@@ -12,12 +13,14 @@ import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
 import { noteLeftFiles } from '../left-files.js';
 import { storageOf } from '../node-config.js';
+import type { Terminal } from '../output/terminal.js';
+import { date } from '../output/times.js';
 import { regularFile } from '../pipes.js';
 import { markRestored } from '../restore-marker.js';
 import type { Shell } from '../shell.js';
 import { configFlag, configHelp, dirOf, stoppedStorage, storageFor } from '../stopped-member.js';
 import { addBackupCommands } from './backup.js';
-import { addHistoryCommand, indexOrTime, pastIn } from './history.js';
+import { addHistoryCommand, historyIn, indexOrTime } from './history.js';
 
 interface WithConfig {
   readonly config?: string;
@@ -46,9 +49,11 @@ function requireNoOthers({ node_id: id, peers, join, discovery }: ResolvedConfig
   );
 }
 
-function withOwnKey(given: readonly EncryptionKey[], node: ConfiguredStorage | undefined): readonly EncryptionKey[] {
-  const own = node?.config.backup.encryption_key?.reveal();
-  return own === undefined ? given : [...given, own];
+/** The history file to restore. Undefined without `before`, when `path` must be a backup. */
+async function pastIn(path: string, before: RestoreFlags['before'], keys: readonly EncryptionKey[], io: Terminal) {
+  if (before !== undefined) return (await historyIn(path, keys, io)).find(before);
+  if (!(await stat(path)).isDirectory()) return undefined;
+  throw invalidArgument(`${path} is a directory: name a backup in it, or pass --before with an index of raft history`);
 }
 
 /** Commands for backup, restore and disaster recovery. */
@@ -73,16 +78,15 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
       act(async (name: string, { config: path, id, alone = false, before }: RestoreFlags, command: Command) => {
         const invocation = Invocation.of(command, io);
         await using input = await regularFile(name, io);
-        const given = await backupKeysOf(command, io.env);
         const named = path === undefined ? undefined : await storageOf(path, { env: io.env });
-        const past = await pastIn(input.path, before, withOwnKey(given, named));
+        const keys = (await backupKeysOf(command, io.env)).concat(named?.config.backup.encryption_key?.reveal() ?? []);
+        const past = await pastIn(input.path, before, keys, io);
         const file = past?.path ?? input.path;
-        const verified = async () => past ?? RaftNode.verifyBackup(readBackup(file, given, io));
+        const verified = async () => past ?? RaftNode.verifyBackup(readBackup(file, keys, io));
         const configured = named ?? (await storageFor(dirOf(invocation), await verified(), id, io.env));
         using _note = noteLeftFiles(configured, io);
         const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
-        const keys = withOwnKey(given, configured);
         if (alone) requireNoOthers(config);
         const options = { nodeId, clusterId, alone, before: past && past.index + 1, ...reachedAt };
         await checkStoragePlace(configured);
@@ -94,7 +98,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
             dryRun: true,
           });
         }
-        const what = past?.name ?? nameOfInput(name);
+        const what = past ? `${file} up to entry ${past.index} of ${date(past.created)}` : nameOfInput(name);
         if (!(await invocation.confirms(`restore ${what} into the storage of ${nodeId}`))) return ExitCode.healthy;
         const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
         await markRestored(configured, io);

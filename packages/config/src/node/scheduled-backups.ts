@@ -24,7 +24,7 @@ function otherClusterFinding(files: readonly string[]): HealthFinding {
   };
 }
 
-export type Cipher = Record<'encrypt' | 'encryptHistory' | 'decrypt', Transform>;
+type Cipher = Record<'encrypt' | 'encryptHistory' | 'decrypt', Transform>;
 
 /** Without a key, all three leave the bytes as they are. */
 export async function cipherOf({ backup }: ResolvedConfig): Promise<Cipher> {

@@ -180,7 +180,6 @@ export function corrupt(what: string): RaftError {
   return new RaftError(
     'RAFT_STORAGE_CORRUPT',
     `the backup is incomplete or corrupt: ${what}. Nothing was restored; use another`,
-    { details: { damage: what } },
   );
 }
 

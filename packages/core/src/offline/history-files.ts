@@ -131,11 +131,8 @@ export class HistoryFiles {
     try {
       return await withBackup(this.read(path), use);
     } catch (error) {
-      const { message, details } = RaftError.from(error);
-      this.problems.set(
-        message,
-        `${path}: ${details.damage === undefined ? message : `it is damaged: ${details.damage}`}`,
-      );
+      const { message } = RaftError.from(error);
+      this.problems.set(message, `${path}: ${message}`);
       return undefined;
     }
   }

@@ -1,4 +1,4 @@
-import { type BatchOp, EntryBlock, EntryType, type SnapshotMetadata } from '@raft/base';
+import { type BatchOp, EntryBlock, EntryType, type KeyValue, type SnapshotMetadata } from '@raft/base';
 import { newerFormat } from '@raft/base/internal';
 import { logKey } from '../disk/keys.js';
 import { decodeReplayRecord, type ReplayRecord, setReplayRecordUpTo } from '../disk/replay-records.js';
@@ -16,17 +16,15 @@ import { corrupt, type OpenBackup } from './backup-format.js';
 const Kind = { block: 0, replayRecord: 1 } as const;
 const headerBytes = 5;
 
-export function encodeRecords(blocks: readonly EntryBlock[], replayRecords: readonly Uint8Array[]): Buffer {
-  const values = [...blocks.map(({ bytes }) => bytes), ...replayRecords];
-  const records = Buffer.allocUnsafe(values.reduce((size, { length }) => size + headerBytes + length, 0));
-  let at = 0;
-  for (const [i, value] of values.entries()) {
-    records[at] = i < blocks.length ? Kind.block : Kind.replayRecord;
-    records.writeUInt32LE(value.length, at + 1);
-    records.set(value, at + headerBytes);
-    at += headerBytes + value.length;
-  }
-  return records;
+export function encodeRecords(blocks: readonly EntryBlock[], replayRecords: readonly KeyValue[]): Buffer {
+  const first = blocks.flatMap(({ bytes }) => recordOf(Kind.block, bytes));
+  return Buffer.concat(first.concat(replayRecords.flatMap(({ value }) => recordOf(Kind.replayRecord, value))));
+}
+
+function recordOf(kind: number, value: Uint8Array): Uint8Array[] {
+  const header = Buffer.allocUnsafe(headerBytes);
+  header.writeUInt32LE(value.length, header.writeUInt8(kind));
+  return [header, value];
 }
 
 /** The records of a history whose snapshot has been read. A backup has none. */

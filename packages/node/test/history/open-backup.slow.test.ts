@@ -67,7 +67,7 @@ it('has the state before each entry of a batch, across restarts and with a key',
   await expect(openBackup(directory, { ...options, keys: [] })).rejects.toThrow('no key was given');
   await expect(openBackup(directory, { ...options, machines: {} })).rejects.toThrow('the same option machines');
   const changed = { ...options, machines: { ...machines, bank: bankOf(1) } };
-  await expect(openBackup(directory, changed)).rejects.toThrow('start the code that ran then');
+  await expect(openBackup(directory, changed)).rejects.toThrow('does not replay its log as before');
 });
 
 it('nothing expires in the past, and it can only be read', async () => {

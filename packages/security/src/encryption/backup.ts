@@ -17,7 +17,6 @@ import { type EncryptionKey, keyIdOf, MasterKey } from './key.js';
  */
 const magic = Buffer.from('RAFTBAK2ENCRYPT1');
 const historyMagic = Buffer.from('RAFTBAK2ENCRYPT2');
-const lengthBytes = 4;
 const largestSegment = 65 * 1024 * 1024;
 const saltStart = magic.length + 16;
 const headerBytes = saltStart + 32;
@@ -94,16 +93,13 @@ export async function* encryptHistory(
   let segment = 0;
   for await (const plain of history) {
     if (segment === 0) yield Buffer.from(header);
-    const length = Buffer.alloc(lengthBytes);
+    const length = Buffer.alloc(4);
     length.writeUInt32LE(plain.length + tagBytes);
     yield plain.length === 0 ? plain : Buffer.concat([length, seal(plain, nonceOf(segment++, false))]);
   }
 }
 
-function sealerOf(
-  start: Buffer,
-  key: EncryptionKey,
-): { header: Buffer; seal(plain: Uint8Array, nonce: Buffer): Buffer } {
+function sealerOf(start: Buffer, key: EncryptionKey) {
   const master = new MasterKey(key);
   const salt = randomBytes(headerBytes - saltStart);
   const header = Buffer.concat([start, Buffer.from(master.fingerprint, 'hex'), salt]);
@@ -130,8 +126,7 @@ export async function* decryptBackup(
   try {
     const header = await pieces.take(headerBytes);
     const start = header.subarray(0, magic.length);
-    if (start.equals(magic)) yield* decrypted(segmentsOf(pieces), header, secretOf(header, keys));
-    else if (start.equals(historyMagic)) yield* decrypted(historySegmentsOf(pieces), header, secretOf(header, keys));
+    if (start.equals(magic) || start.equals(historyMagic)) yield* decrypted(pieces, header, secretOf(header, keys));
     else for (let piece = header; piece.length > 0; piece = await pieces.take(segmentBytes)) yield piece;
   } finally {
     await pieces.close();
@@ -149,33 +144,13 @@ function secretOf(header: Buffer, keys: readonly EncryptionKey[]): KeyObject {
   throw new RaftError('RAFT_INVALID_CONFIG', message, { details: { keyId: keyIdOf(needed) } });
 }
 
-type Segments = AsyncGenerator<{ readonly sealed: Buffer; readonly isLast: boolean }>;
-
-async function* segmentsOf(pieces: Pieces): Segments {
-  for (let isLast = false; !isLast;) {
-    const sealed = await pieces.take(segmentBytes + tagBytes);
+async function* decrypted(pieces: Pieces, header: Buffer, secret: KeyObject): AsyncGenerator<Uint8Array> {
+  const isHistory = header.subarray(0, magic.length).equals(historyMagic);
+  for (let segment = 0, isLast = false; !isLast; segment++) {
+    const sealed = await (isHistory ? historySegment(pieces) : pieces.take(segmentBytes + tagBytes));
+    if (sealed === undefined) return;
     if (sealed.length < tagBytes) throw corrupt('it is truncated');
-    isLast = sealed.length < segmentBytes + tagBytes;
-    yield { sealed, isLast };
-  }
-}
-
-/** Ends at a segment that is cut off, and at the zeros that a power cut can leave. */
-async function* historySegmentsOf(pieces: Pieces): Segments {
-  for (;;) {
-    const prefix = await pieces.take(lengthBytes);
-    const length = prefix.length < lengthBytes ? 0 : prefix.readUInt32LE();
-    if (length === 0) return;
-    if (length < tagBytes || length > largestSegment) throw corrupt(`a segment declares ${length} bytes`);
-    const sealed = await pieces.take(length);
-    if (sealed.length < length) return;
-    yield { sealed, isLast: false };
-  }
-}
-
-async function* decrypted(segments: Segments, header: Buffer, secret: KeyObject): AsyncGenerator<Uint8Array> {
-  let segment = 0;
-  for await (const { sealed, isLast } of segments) {
+    isLast = !isHistory && sealed.length < segmentBytes + tagBytes;
     const decipher = createDecipheriv(algorithm, secret, nonceOf(segment, isLast));
     const plain = decipher.setAAD(header).setAuthTag(sealed.subarray(-tagBytes)).update(sealed.subarray(0, -tagBytes));
     try {
@@ -183,14 +158,21 @@ async function* decrypted(segments: Segments, header: Buffer, secret: KeyObject)
     } catch {
       throw corrupt(`its segment ${segment} cannot be decrypted`);
     }
-    segment++;
     yield plain;
   }
+}
+
+/** Undefined at a segment that is cut off, and at the zeros that a power cut can leave. */
+async function historySegment(pieces: Pieces): Promise<Buffer | undefined> {
+  const prefix = await pieces.take(4);
+  const length = prefix.length < 4 ? 0 : prefix.readUInt32LE();
+  if (length > largestSegment) throw corrupt(`a segment declares ${length} bytes`);
+  const sealed = await pieces.take(length);
+  return length > 0 && sealed.length === length ? sealed : undefined;
 }
 
 const corrupt = (what: string): RaftError =>
   new RaftError(
     'RAFT_STORAGE_CORRUPT',
     `the backup is incomplete or corrupt: ${what}. Nothing was restored; use another`,
-    { details: { damage: what } },
   );

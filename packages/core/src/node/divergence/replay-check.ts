@@ -15,8 +15,6 @@ const maxNamed = 5;
 
 export interface ReplayCheckParts {
   readonly options: NodeOptions;
-  /** Whether the log was restored from a history, and is not that of an earlier run of this node. */
-  readonly isFromHistory?: boolean;
   digests(): Readonly<Record<string, string>>;
 }
 
@@ -154,11 +152,9 @@ export class ReplayCheck {
 
   private refusal(part: string | undefined, { what, index, call }: Difference): RaftError {
     const subject = `${this.parts.options.code.describe(part)} does not replay its log as before`;
-    const [since, code] = this.parts.isFromHistory
-      ? ['that entry of the history was first applied', 'code that ran then']
-      : ['the process ended without a graceful stop', 'previous code'];
-    const why = `Either its code, its initial state or something that it uses has changed since ${since}, or its snapshot does not restore the same state`;
-    const next = `After a change, start the ${code}, stop it gracefully, and then start this code`;
+    const why =
+      'Either its code, its initial state or something that it uses has changed since that entry was first applied, or its snapshot does not restore the same state';
+    const next = 'After a change, start the previous code, stop it gracefully, and then start this code';
     return new RaftError(
       'RAFT_STATE_MACHINE_FAILED',
       `${subject}: ${what}. ${why}. Nothing was changed. ${next}. For other ways out, ${manual}`,

@@ -31,7 +31,6 @@ export interface ReplayGuardParts {
   readonly options: NodeOptions;
   readonly runner: GuardedRunner;
   readonly log: RaftLog;
-  readonly isFromHistory?: boolean;
   onFailure(error: unknown): void;
 }
 
@@ -75,7 +74,7 @@ export class ReplayGuard {
     const { options, runner, log, onFailure } = parts;
     const digests = (): Readonly<Record<string, string>> => runner.digests();
     const end = { index: log.lastIndex, term: log.lastTerm };
-    this.check = new ReplayCheck({ ...parts, digests }, records ?? [], records === null ? end : null);
+    this.check = new ReplayCheck({ options, digests }, records ?? [], records === null ? end : null);
     runner.wasRejected = (index) => this.check.wasRejected(index);
     // 0.13.0 kept no records for a class without a digest, so its log may hold acknowledged commands of any type.
     const hasDigest = isMethod(options.stateMachine.digest);

@@ -68,7 +68,7 @@ export async function load<C, R, Q, A>(
   log.replayedTo = log.lastIndex;
   const runner = new MachineRunner<C, R>(options, log, machineCalls.slow, onFailed);
   const onFailure = (error: unknown): void => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
-  const replayGuard = await ReplayGuard.load({ options, runner, log, isFromHistory, onFailure });
+  const replayGuard = await ReplayGuard.load({ options, runner, log, onFailure });
   const recovered = await recoverState({
     runner,
     machineCalls,

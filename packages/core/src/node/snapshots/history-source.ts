@@ -91,10 +91,7 @@ export class HistorySource {
         const records = await this.#recordsFrom(record, last);
         record = records.at(-1) ?? record;
         replica.log.archivedTo = last;
-        const encoded = encodeRecords(
-          blocks,
-          records.map(({ value }) => value),
-        );
+        const encoded = encodeRecords(blocks, records);
         bytes += encoded.length;
         yield* historyFrames(encoded);
         isLast ||= last < replica.log.start.index;
