@@ -89,10 +89,10 @@ async function exchange<T>(
 ): Promise<T> {
   const silence = new AbortController();
   const ended = AbortSignal.any([silence.signal, tokenValidity(), ...(signal ? [signal] : [])]);
-  let timer: number | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const allow = (ms: number): void => {
     clearTimeout(timer);
-    timer = window.setTimeout(() => silence.abort(new Timeout(ms)), ms);
+    timer = setTimeout(() => silence.abort(new Timeout(ms)), ms);
   };
   const progressed = (): void => allow(Math.max(timeoutMs, timeouts.action));
   allow(timeoutMs);

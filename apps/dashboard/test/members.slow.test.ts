@@ -94,6 +94,11 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('members in Chro
       await sees(`The dry run failed: member 'n${i + 1}' runs at 127.0.0.1:${port}`);
       await press('Cancel');
     }
+    const [port] = await freePorts(1);
+    await newMember('n5', port, { peers: [], zone: 'b', transport: tcpTransport({ host: '127.0.0.1', port }) }).start();
+    await add('n5', port);
+    await sees('Afterwards, losing zone b would lose the quorum: it has 2 of the 4 voters (n2, n5).');
+    expect(await dialog.textContent()).toContain('Fault tolerance falls.');
     expect(nodes[0].configuration().index).toBe(index);
   });
 
