@@ -22,6 +22,7 @@ const methods = {
   /** @param {import('../../processes/cluster.mjs').MemberPlan & Settings} plan */
   async start({ root = checkout, start = 'joinCluster', id, peers, folder, adminPort, etcdPort, servesEtcd, etcdApi }) {
     const etcd_api = servesEtcd ? { enabled: true, bind_port: etcdPort, ...etcdApi } : {};
+    const backup = start === 'joinCluster with a history' ? { directory: `${folder}-backups` } : {};
     loadModule = loaderOf(root);
     statusUrl = `http://127.0.0.1:${adminPort}/consensus/status`;
     const options = {
@@ -30,10 +31,10 @@ const methods = {
       dir: folder,
       secret,
       adminPort,
-      config: { etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } },
+      config: { etcd_api, backup, observability: { logging: { level: /** @type {const} */ ('error') } } },
     };
     const { joinCluster } = await loadModule('node/index');
-    ({ kv } = await joinCluster({ ...options, thread: start === 'joinCluster' }));
+    ({ kv } = await joinCluster({ ...options, thread: start !== 'joinCluster without a thread' }));
   },
   async isLeader() {
     const [response] = await once(get(statusUrl), 'response');

@@ -5,7 +5,7 @@ import { startEtcdClients } from './etcd-clients.mjs';
 
 /**
  * @typedef {import('../lib/measure.mjs').Subject} Subject
- * @typedef {'joinCluster' | 'joinCluster without a thread'} Start
+ * @typedef {'joinCluster' | 'joinCluster with a history' | 'joinCluster without a thread'} Start
  *
  * @typedef {object} ServicePlan
  * @property {Start} start
