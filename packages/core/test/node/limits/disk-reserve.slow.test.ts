@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { memoryStorage } from '../../../src/index.js';
 import { after } from '../support/clock.js';
-import { placeOf, TestCluster } from '../support/cluster.js';
+import { TestCluster } from '../support/cluster.js';
 
 const KiB = 1024;
 const MiB = 1024 * KiB;
@@ -40,7 +40,7 @@ describe('below the free-space reserve', () => {
     expect(node.why()).toMatch(/rejects writes, because its disk has 24 MiB free, and the reserve is 128 MiB/);
     expect(node.stats().rejectsWrites).toBe(true);
     expect((await node.read('total')).value).toBe(1);
-    await node.addNode(...placeOf('d'), { learner: true });
+    await cluster.addAbsent('d');
     await node.snapshot();
     cluster.taken.b = 0;
     cluster.taken.a = 0;
