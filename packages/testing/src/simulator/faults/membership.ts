@@ -192,6 +192,8 @@ const expectedRefusals: ReadonlySet<string> = new Set([
   'RAFT_STOPPED',
   'RAFT_NODE_NOT_FOUND',
   'RAFT_NODE_REMOVED',
+  // The node that is to be added does not answer.
+  'RAFT_INVALID_PEER',
   'RAFT_CONFIG_CHANGE_IN_PROGRESS',
   'RAFT_UNSAFE_MEMBERSHIP',
   'RAFT_CATCH_UP_TIMEOUT',
