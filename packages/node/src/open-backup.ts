@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { type ExactTime, epochMsOf, invalidArgument, OptionRules } from '@raft/base/helpers';
 import type { MachineNode } from '@raft/client/internal';
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type StateMachine } from '@raft/core';
+import { MemoryNetwork, memoryStorage, memoryTransport, type RaftError, RaftNode, type StateMachine } from '@raft/core';
 import { HistoryFiles } from '@raft/core/storage';
 import { KvClient, type KvNode } from '@raft/kv';
 import { decryptBackup, type EncryptionKey } from '@raft/security';
@@ -60,7 +60,13 @@ export async function openBackup<M extends MachineSources = Record<never, never>
   // Its start replays the history. With `join`, it then waits for another member, and so appends nothing.
   const transport = memoryTransport({ network: new MemoryNetwork(), port: 1 });
   const node = new RaftNode({ nodeId, clusterId, storage, transport, stateMachine, join: 'memory:2' });
-  await node.start();
+  await node.start().catch((cause: RaftError) => {
+    if (cause.code !== 'RAFT_SNAPSHOT_FAILED') throw cause;
+    const next = 'If the cluster uses the option stateMachine, restore it with raft restore --before';
+    throw invalidArgument(`the history in ${path} is intact, but the map and machines cannot load it. ${next}`, {
+      cause,
+    });
+  });
   await node.stop({ graceful: false });
   // A state machine that had no command yet is read in its initial state.
   const parts = stateMachine.raftHooks?.parts;

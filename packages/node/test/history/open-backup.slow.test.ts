@@ -105,6 +105,14 @@ it('takes a time, and refuses one that the history does not cover', async () => 
   }
 });
 
+it('refuses the history of a state machine in place of the map', async () => {
+  const directory = newFolder();
+  const cluster = await member({ directory }, { machines: undefined, stateMachine: Counter });
+  const { index: before } = await cluster.apply(1);
+  await cluster.stop();
+  await expect(openBackup(directory, { before })).rejects.toThrow('the option stateMachine');
+});
+
 it.each([
   [undefined, 'options must be an object'],
   [{}, 'needs before'],
