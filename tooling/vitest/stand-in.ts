@@ -8,6 +8,12 @@ export async function standIn(network: MemoryNetwork, { id, port }: Pick<PeerAdd
   const transport = memoryTransport({ network, port });
   const ignore = () => {};
   const identity = { clusterId: 'default', nodeId: id, incarnation: '' };
-  await transport.start({ identity, clock: { defer: ignore }, onMessage: ignore, onReachable: ignore, onUnreachable: ignore });
+  await transport.start({
+    identity,
+    clock: { defer: ignore },
+    onMessage: ignore,
+    onReachable: ignore,
+    onUnreachable: ignore,
+  });
   return { [Symbol.asyncDispose]: () => transport.stop() };
 }
