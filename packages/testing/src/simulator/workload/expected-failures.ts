@@ -2,6 +2,7 @@
 export const expectedFailures: ReadonlySet<string> = new Set([
   'RAFT_TIMEOUT',
   'RAFT_ELECTION_TIMEOUT',
+  'RAFT_NODE_REMOVED',
   'RAFT_LEADERSHIP_LOST',
   'RAFT_OVERLOADED',
   'RAFT_STOPPED',
