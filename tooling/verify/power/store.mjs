@@ -13,6 +13,7 @@ import { raft } from './command.mjs';
  * @typedef {NonNullable<import('@raft/config').Config['storage']>} Storage
  */
 
+export const quickElection = { heartbeat_interval: '10ms', election_timeout_min: '50ms', election_timeout_max: '80ms' };
 const [oldKey, newKey] = ['a'.repeat(64), 'b'.repeat(64)];
 /** Some values span several blocks, and none can be compressed away. @param {number} n */
 const valueFor = (n) =>
@@ -83,7 +84,6 @@ async function record(storage, disk, report) {
 
 /** @param {Storage} storage @param {string} disk @param {State} state */
 async function check(storage, disk, state) {
-  const quickElection = { heartbeat_interval: '10ms', election_timeout_min: '50ms', election_timeout_max: '80ms' };
   const { kv, stop } = await start(storage, disk, state, quickElection);
   try {
     await kv.set('after the cut', true);
