@@ -48,7 +48,7 @@ function freePort() {
   });
 }
 
-function configure(ids, securityOf = () => ({}), listed = ids) {
+function configure(ids, securityOf = () => ({}), listed = ids, more = {}) {
   const peers = listed.map((id) => ({ id, address: '127.0.0.1', port: nodes.get(id).port }));
   for (const id of ids) {
     const { port, adminPort } = nodes.get(id);
@@ -57,6 +57,7 @@ function configure(ids, securityOf = () => ({}), listed = ids) {
       bind_addr: '127.0.0.1',
       bind_port: port,
       peers,
+      ...more,
       transport: { type: 'tcp' },
       admin_api: { bind_port: adminPort, allow_unauthenticated: securityOf(id)?.enable_encryption },
       raft: { heartbeat_interval: '50ms', election_timeout_min: '500ms', election_timeout_max: '1s' },
@@ -128,13 +129,11 @@ function moveAside(...ids) {
 /** Until these are the healthy voters, and each of them reads the value. */
 async function expectCluster(...ids) {
   const voters = async () => {
-    const { code, out } = await raft([...printed('raft status'), '-o', 'json'], envOf(ids[0]));
-    return (
-      code === 0 &&
-      JSON.parse(out)
-        .data.flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []))
-        .sort()
-    );
+    const { code, out, notes } = await raft([...printed('raft status'), '-o', 'json'], envOf(ids[0]));
+    if (code !== 0) return notes || out;
+    return JSON.parse(out)
+      .data.flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []))
+      .sort();
   };
   await expect.poll(voters, patiently).toEqual(ids);
   for (const id of ids) {
@@ -253,12 +252,11 @@ it('the procedures of the runbook work as they are printed', async () => {
   moveAside(...three);
   const alone = 'raft restore cluster.backup -c n1.yaml --alone';
   expect((await run(alone, 'n1', 1)).notes).toContain('leave out --alone');
-  configure(three, (id) => ({ ...tls(id), ...encrypted }), []);
+  const shared = ['n2', 'n1', 'n3'].map((id) => `127.0.0.1:${nodes.get(id).port}`);
+  configure(three, (id) => ({ ...tls(id), ...encrypted }), [], { join: shared });
+  expect((await run(alone, 'n1', 1)).notes).toContain(`comes first in join, at ${shared[0]}`);
   for (const id of three) await run(id === 'n2' ? alone : 'raft restore cluster.backup -c n1.yaml', id);
-  start('n2');
-  for (const id of ['n1', 'n3']) {
-    launch(id, [...printed('raft start -c n1.yaml', id), '--join', `127.0.0.1:${nodes.get('n2').port}`]);
-  }
+  start(...three);
   await expectCluster(...three);
 
   await stop('n2', 'n3');

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { invalidArgument } from '@raft/base/helpers';
-import type { ResolvedConfig } from '@raft/config';
+import type { ConfiguredStorage } from '@raft/config';
 import { forOperators } from '@raft/config/words';
 import { memoryStorage, RaftNode } from '@raft/core';
 import type { EncryptionKey } from '@raft/security';
@@ -37,15 +37,17 @@ const othersJoin =
   'It leads a new cluster: give every other member join with its address, also one that has peers, and restore none of them with --alone';
 
 /** The same command, repeated on every member, would otherwise make a cluster of each. */
-function requireNoOthers({ node_id: id, peers, join, discovery }: ResolvedConfig): void {
+function requireNoOthers({ config, reachedAt: { address, port } }: ConfiguredStorage): void {
+  const { node_id: id, peers, join, discovery } = config;
   if (peers.some((peer) => peer.id !== id) || discovery.type !== 'static') {
     throw invalidArgument(
       `${id} finds the other members by itself, and agrees with them which one starts: leave out --alone`,
     );
   }
-  if (join.length === 0) return;
+  const [first] = join;
+  if (first === undefined || first.replace(/[[\]]/g, '') === `${address}:${port}`) return;
   throw invalidArgument(
-    `${id} has join, so it joins the member that starts the cluster: leave out --alone, or remove join if ${id} is to be that member`,
+    `--alone is for the member that comes first in join, at ${first}: leave out --alone. If ${id} is to start the cluster, put its own address first`,
   );
 }
 
@@ -87,7 +89,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         using _note = noteLeftFiles(configured, io);
         const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
-        if (alone) requireNoOthers(config);
+        if (alone) requireNoOthers(configured);
         const options = { nodeId, clusterId, alone, before: past && past.index + 1, ...reachedAt };
         await checkStoragePlace(configured);
         if (invocation.options.dryRun) {
