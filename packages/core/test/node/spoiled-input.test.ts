@@ -59,7 +59,7 @@ it('every method with an argument is among the valid calls', () => {
   }
   const testedBelow = ['constructor', 'stop'];
   const notForUsers = [
-    ...['applyFrame', 'readFrom', 'deadlineOf', 'indexCall', 'change', 'callLeader', 'checkHealthSoon'],
+    ...['applyFrame', 'readFrom', 'deadlineOf', 'indexCall', 'change', 'callLeader', 'checkHealthSoon', 'history'],
     ...[
       'watchCertificate',
       'changeOptions',

@@ -18,7 +18,7 @@ const leftOut = {
     maxCommandBytes defaultTimeoutsMs isEncrypted`,
   'not public': `constructor failStart interceptsApply readFrom compactStorage deadlineOf change callLeader
     indexCall machineCode machineInsight confirmState hurry checkHealthSoon changeOptions tellOfConfig
-    listen listenerCount stayMember`,
+    listen listenerCount stayMember history`,
 };
 
 function membersOf(prototype: object): string[] {
