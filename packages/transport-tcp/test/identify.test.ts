@@ -1,6 +1,7 @@
 import dns from 'node:dns';
 import { heartbeat } from '@raft/testing/internal';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { startListener, startNode } from './support/bench.js';
 
 const clusterSecret = 'a secret of enough length';
@@ -36,6 +37,30 @@ it.each([{}, { clusterSecret: 'another secret, as long' }])(
     });
   },
 );
+
+it('identify tells a node that TLS fails with from an unused address', async () => {
+  const withOwnAuthority = (nodeId) => {
+    const pki = new OpensslFiles();
+    onTestFinished(() => pki.remove());
+    pki.issue(nodeId, { names: `DNS:${nodeId}` });
+    const credentials = { cert: pki.text(`${nodeId}.crt`), key: pki.text(`${nodeId}.key`), ca: pki.text('root.crt') };
+    return startNode({ tls: { credentials } }, { nodeId });
+  };
+  const [a, ...others] = await Promise.all([
+    withOwnAuthority('a'),
+    withOwnAuthority('b'),
+    startNode({ clusterSecret }, { nodeId: 'c' }),
+  ]);
+  for (const { node } of others) {
+    const place = node.transport.address();
+    await expect(a.node.transport.identify(place)).rejects.toMatchObject({
+      code: 'RAFT_UNAUTHENTICATED',
+      message: expect.stringContaining('certificates from the same authority'),
+    });
+    await node.stop();
+    await expect(a.node.transport.identify(place)).rejects.toMatchObject({ code: 'RAFT_CONNECTION_FAILED' });
+  }
+});
 
 it('identify is rejected under the id of a connected peer, until that peer has stopped', async () => {
   const [a, b, twin] = (await Promise.all([...'abb'].map((nodeId) => startNode({}, { nodeId })))).map(

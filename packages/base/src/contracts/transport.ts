@@ -164,6 +164,7 @@ export interface Transport {
   /**
    * Resolves with the id of the node that listens at an address, which may be this node's own id. It rejects, with a
    * message for the operator, if no node of this cluster answers there in time. Absent: the option `join` is an error.
+   * The codes `RAFT_CONNECTION_FAILED` and `RAFT_CONNECTION_TIMEOUT` mean that nobody may be there, unlike a rejection.
    *
    * If both nodes have `describe`, it should add the other's description, which `join` needs behind a load balancer. If a
    * name has several addresses, each call should try a random one first.

@@ -5,6 +5,18 @@ import { anyNode } from '../handshake/handshake.js';
 import type { Environment } from './environment.js';
 import { Outbound } from './outbound.js';
 
+/** The codes of Node.js for a certificate that this end rejects, and for a TLS alert from the other end. */
+const tlsRejection = /CERT|SIGNATURE|^INVALID_(CA|PURPOSE)$|^ERR_SSL_.*ALERT/;
+
+function failureOf(reason: RaftError): RaftError {
+  // Every supported release accepts this target.
+  if (reason.details.reason === 'target') return release15.tooOldError('it');
+  if (reason.details.isBrokenOff === true || !tlsRejection.test(Object(reason.cause).code ?? '')) return reason;
+  // Somebody runs there, so the caller must not take the address for unused.
+  const next = 'check that both nodes use TLS, with valid certificates from the same authority';
+  return new RaftError('RAFT_UNAUTHENTICATED', `TLS fails: ${reason.message.trim()}; ${next}`, { cause: reason });
+}
+
 /**
  * Finds out who listens at an address, with a handshake for `anyNode`. The connection is in `open` until it ends, so
  * that a stop can close it.
@@ -32,8 +44,7 @@ export function identify(
       },
       onDown(reason) {
         end();
-        // Every supported release accepts this target.
-        reject(reason.details.reason === 'target' ? release15.tooOldError('it') : reason);
+        reject(failureOf(reason));
       },
       onIdle: ignore,
       onRenew: ignore,

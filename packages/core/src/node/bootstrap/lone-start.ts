@@ -39,19 +39,23 @@ export class LoneStart {
     if (!this.isHolding) return null;
     const what = 'has join, but also the data of a cluster of its own, and does not serve yet';
     if (this.#mayServe) return `${what}: it is checking that no other cluster runs at those addresses`;
-    const { targets, ownAddress } = this.#parts;
+    const { targets, ownAddress, replica } = this.#parts;
     const asFirst = this.#isListed
-      ? 'correct or stop the nodes that run at the other addresses'
+      ? 'correct the addresses in join, or the settings of the nodes there'
       : `add its own address, ${placeText(ownAddress.current)}, to join`;
-    return `${what}: ${targets.states}. If it is the first member, ${asFirst}. To join another cluster, ${startEmpty}`;
+    const next = targets.all.some((target) => this.#knowsNamesake(target))
+      ? `Another process seems to run as ${replica.id}: if these data are a copy, stop this one. To join its cluster, choose another id, and ${startEmpty}`
+      : `If it is the first member, ${asFirst}. To join another cluster, ${startEmpty}`;
+    return `${what}: ${targets.states}. ${next}`;
   }
 
   poll(now: number): void {
     if (!this.isHolding) return;
     const { targets, ownAddress, options, admission } = this.#parts;
-    this.#holdsUntil ??= now + options.electionTimeoutMaxMs;
     this.#isListed ||= targets.all.some(({ place }) => isSamePlace(place, ownAddress.current));
-    if (now < this.#holdsUntil || !this.#mayServe) return;
+    // The wait begins after the first outcomes, because a start that lacks CPU time can cost one request its answer.
+    if (this.#holdsUntil === null || !this.#mayServe) this.#holdsUntil = now + options.electionTimeoutMaxMs;
+    if (now < this.#holdsUntil) return;
     this.isHolding = false;
     admission.start();
   }
@@ -66,7 +70,7 @@ export class LoneStart {
     // A node that serves needs two answers in a row. The other may have run alone too, and then stops at once.
     if (isForeign && (this.isHolding || this.#foreign.has(target))) {
       const what = `node '${replica.id}' has the data of a cluster of its own, but another cluster runs at ${placeText(place)}, which is in join`;
-      const next = `Its data are intact. To go on with them, take that address out of join. To join that cluster, ${startEmpty}`;
+      const next = `Its data are intact. To go on with them, stop that cluster if it is only a trial, or take that address out of join. To join that cluster, ${startEmpty}`;
       onFailure(new RaftError('RAFT_CLUSTER_MISMATCH', `${what}. ${next}`, { details: { nodeId: replica.id } }));
       return;
     }
@@ -93,9 +97,21 @@ export class LoneStart {
     return found?.id === replica.id && isOwnCluster && isSamePlace(found, ownAddress.current);
   }
 
+  /** Whether the node at the address has this node's id without being it, or is connected to such a node. */
+  #knowsNamesake(target: JoinTarget): boolean {
+    const { found, failure } = target;
+    return found === null
+      ? failure?.code === 'RAFT_IDENTITY_CONFLICT'
+      : found.id === this.#parts.replica.id && !this.#isSelf(target);
+  }
+
   /** Whether nobody is at the address, or this node, or one without a cluster. A node that rejects this one may have any. */
   #isHarmless(target: JoinTarget): boolean {
-    if (target.found === null) return isUnreachable(target);
-    return this.#isSelf(target) || this.#parts.targets.originAt(target) === '';
+    const { found, failure, place } = target;
+    if (found !== null) return this.#isSelf(target) || this.#parts.targets.originAt(target) === '';
+    // A node that is alone serves with a certificate that peers would reject, and so rejects itself.
+    const rejectsItself =
+      failure?.code === 'RAFT_UNAUTHENTICATED' && isSamePlace(place, this.#parts.ownAddress.current);
+    return isUnreachable(target) || rejectsItself;
   }
 }

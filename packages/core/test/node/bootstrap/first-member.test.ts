@@ -1,3 +1,4 @@
+import { RaftError } from '@raft/base';
 import { describe, expect, it } from 'vitest';
 import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
 import { after } from '../support/clock.js';
@@ -26,6 +27,7 @@ async function expectNoWrite(node): Promise<void> {
 
 describe('a node that has only run alone, with join', () => {
   const own = addressOf('t');
+  const electionTimeoutMaxMs = 400;
 
   it.each([
     ['t', 'a'],
@@ -65,6 +67,33 @@ describe('a node that has only run alone, with join', () => {
     const node = await cluster.start('t', { join: [at('t'), at('a')], transport: onPort(production, own) });
     await expectNoWrite(node);
     expect(node.why()).toContain(`${at('a')} has another clusterId`);
+    expect(node.why()).toContain('correct the addresses in join');
+  });
+
+  it('takes no write if only its first request to a running cluster times out', async () => {
+    await using production = await grown('bc');
+    await using cluster = await trial('t');
+    const transport = onPort(production, own);
+    const identify = transport.identify.bind(transport);
+    let requests = 0;
+    transport.identify = async (place) => {
+      if (place.port === own.port) return identify(place);
+      const isFirst = requests++ === 0;
+      await after(isFirst ? 5 * electionTimeoutMaxMs : electionTimeoutMaxMs / 2);
+      if (isFirst) throw new RaftError('RAFT_CONNECTION_TIMEOUT', 'no handshake');
+      return identify(place);
+    };
+    const node = await cluster.start('t', { join: [at('t'), at('a')], transport, electionTimeoutMaxMs });
+    await expectNoWrite(node);
+    await expect(node.closed).rejects.toMatchObject({ code: 'RAFT_CLUSTER_MISMATCH' });
+  });
+
+  it('serves with a certificate that it rejects at its own address', async () => {
+    await using cluster = await trial('t');
+    const transport = onPort(cluster, own);
+    transport.identify = () => Promise.reject(new RaftError('RAFT_UNAUTHENTICATED', 'TLS fails'));
+    const node = await cluster.start('t', { join: at('t'), transport });
+    expect((await node.apply({ add: 1 })).value).toBe(8);
   });
 
   it('takes no write while its own address is not listed, even if nobody answers, and says so', async () => {
@@ -112,7 +141,9 @@ describe('a node that has only run alone, with join', () => {
     await using copy = new TestCluster([]);
     await listening(cluster, 'a', { join });
     copy.storages.set('a', await copyOf(cluster.storages.get('a')));
-    await expectNoWrite(await copy.start('a', { join, transport: onPort(cluster, own) }));
+    const node = await copy.start('a', { join, transport: onPort(cluster, own) });
+    await expectNoWrite(node);
+    expect(node.why()).toContain('Another process seems to run as a: if these data are a copy, stop this one');
   });
 
   it('takes no write with a copy of its data from before the cluster grew', async () => {
