@@ -46,19 +46,23 @@ it('identify tells a node that TLS fails with from an unused address', async () 
     const credentials = { cert: pki.text(`${nodeId}.crt`), key: pki.text(`${nodeId}.key`), ca: pki.text('root.crt') };
     return startNode({ tls: { credentials } }, { nodeId });
   };
-  const [a, ...others] = await Promise.all([
-    withOwnAuthority('a'),
-    withOwnAuthority('b'),
-    startNode({ clusterSecret }, { nodeId: 'c' }),
-  ]);
-  for (const { node } of others) {
-    const place = node.transport.address();
-    await expect(a.node.transport.identify(place)).rejects.toMatchObject({
+  const [a, b, c] = (
+    await Promise.all([withOwnAuthority('a'), withOwnAuthority('b'), startNode({ clusterSecret }, { nodeId: 'c' })])
+  ).map(({ node }) => node);
+  const place = b.transport.address();
+  for (const [from, to] of [
+    [a, b],
+    [a, c],
+    [c, b],
+  ]) {
+    await expect(from.transport.identify(to.transport.address())).rejects.toMatchObject({
       code: 'RAFT_UNAUTHENTICATED',
       message: expect.stringContaining('certificates from the same authority'),
     });
-    await node.stop();
-    await expect(a.node.transport.identify(place)).rejects.toMatchObject({ code: 'RAFT_CONNECTION_FAILED' });
+  }
+  await b.stop();
+  for (const { transport } of [a, c]) {
+    await expect(transport.identify(place)).rejects.toMatchObject({ code: 'RAFT_CONNECTION_FAILED' });
   }
 });
 

@@ -28,6 +28,11 @@ export function isBrokenOff(cause: NodeJS.ErrnoException): boolean {
   );
 }
 
+/** Whether this end has rejected a certificate, or the other end has sent a TLS alert. */
+export function isTlsRejection({ code = '' }: NodeJS.ErrnoException): boolean {
+  return /CERT|SIGNATURE|^INVALID_(CA|PURPOSE)$|^ERR_SSL_.*ALERT/.test(code);
+}
+
 const sameSettings =
   'check that all members are running, with the same transport.type, cluster secret and TLS settings';
 

@@ -5,15 +5,12 @@ import { anyNode } from '../handshake/handshake.js';
 import type { Environment } from './environment.js';
 import { Outbound } from './outbound.js';
 
-/** The codes of Node.js for a certificate that this end rejects, and for a TLS alert from the other end. */
-const tlsRejection = /CERT|SIGNATURE|^INVALID_(CA|PURPOSE)$|^ERR_SSL_.*ALERT/;
-
-function failureOf(reason: RaftError): RaftError {
+function failureOf(reason: RaftError, { hasTlsFailed }: Outbound): RaftError {
   // Every supported release accepts this target.
   if (reason.details.reason === 'target') return release15.tooOldError('it');
-  if (reason.details.isBrokenOff === true || !tlsRejection.test(Object(reason.cause).code ?? '')) return reason;
+  if (reason.code !== 'RAFT_CONNECTION_FAILED' || !hasTlsFailed) return reason;
   // Somebody runs there, so the caller must not take the address for unused.
-  const next = 'check that both nodes use TLS, with valid certificates from the same authority';
+  const next = 'check that both nodes have the same TLS settings, and valid certificates from the same authority';
   return new RaftError('RAFT_UNAUTHENTICATED', `TLS fails: ${reason.message.trim()}; ${next}`, { cause: reason });
 }
 
@@ -44,7 +41,7 @@ export function identify(
       },
       onDown(reason) {
         end();
-        reject(failureOf(reason));
+        reject(failureOf(reason, outbound));
       },
       onIdle: ignore,
       onRenew: ignore,

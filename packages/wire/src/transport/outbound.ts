@@ -6,7 +6,7 @@ import { anyNode, type Handshake, type HandshakeReply } from '../handshake/hands
 import { proofOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
-import { isBrokenOff } from './address-problem.js';
+import { isBrokenOff, isTlsRejection } from './address-problem.js';
 import { Backlog } from './backlog.js';
 import { type Connection, type DialEvents, type Frame, FrameKind, frameOf } from './carrier.js';
 import type { Environment } from './environment.js';
@@ -58,6 +58,8 @@ function rotated(lookup: LookupFunction, random: () => number): LookupFunction {
 
 /** One connection that this node has dialled. */
 export class Outbound implements DialEvents {
+  /** Whether TLS has rejected one end in any attempt of this dial. */
+  hasTlsFailed = false;
   private connection: Connection;
   private readonly attempts: DialAttempts;
   private readonly name: NamedDial;
@@ -153,6 +155,7 @@ export class Outbound implements DialEvents {
 
   onClosed(cause: Error | undefined): void {
     if (this.closed) return;
+    this.hasTlsFailed ||= cause !== undefined && isTlsRejection(cause);
     if (this.attempts.advance()) this.connection = this.dial();
     else if (this.attempts.isBlocked) this.onBlocked(cause);
     else if (cause === undefined) this.onHangUp();
