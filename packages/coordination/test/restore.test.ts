@@ -1,9 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
-import { cron, lock, queue } from '../src/index.ts';
+import { campaign, cron, lock, queue, readWriteLock, semaphore } from '../src/index.ts';
 
 describe('after a restore', () => {
+  const day = { ttlMs: 86_400_000 };
+
+  it('every lock and running job is free on every member, whatever its ttlMs, and other keys stay', async () => {
+    await using cluster = await KvCluster.start();
+    const kv = cluster.kv();
+    await lock(kv.namespace('team/'), 'lock', day);
+    await semaphore(kv, 'semaphore', { permits: 1, ...day });
+    await readWriteLock(kv, 'both').write(day);
+    await campaign(kv, 'election', day)[Symbol.asyncIterator]().next();
+    const id = await queue(kv, 'jobs').push('mail');
+    await queue(kv, 'jobs', { ackWithinMs: day.ttlMs }).take();
+    const { id: lease } = await kv.grant(day);
+    await kv.set(`data/etcd-lock/${BigInt(lease).toString(16)}`, '', { lease });
+    await kv.set('data/leased', 1, { lease: (await kv.grant(day)).id });
+    await kv.set('data/cached', 1, day);
+    await cluster.restore(await cluster.backup());
+    await after(1_000);
+    for (const member of cluster.ids) {
+      const keys = await Array.fromAsync(cluster.kv(member).scan({ prefix: '' }), ({ key }) => key);
+      expect(keys.filter((key) => !key.includes('/queue/'))).toEqual(['data/cached', 'data/leased']);
+    }
+    expect((await queue(cluster.kv(), 'jobs').take({ timeoutMs: 5_000 })).id).toBe(id);
+  });
+
   it('tokens and job ids keep growing, also when the same backup is restored twice', async () => {
     await using cluster = await KvCluster.start(['a']);
     const backup = await cluster.backup();

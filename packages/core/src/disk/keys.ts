@@ -20,6 +20,7 @@ import { Buffer } from 'node:buffer';
  *   w index        what the application's code did with the entries up to this one
  *   x              the state differed from the majority's, and is to be replaced by theirs
  *   g              after a restore from a history, until its entries have become a snapshot: the last of them
+ *   k              after a restore: the index that the log jumps to, which tells it from a recovery
  *   r              after a recovery or a restore, until the next start: the last entry inherited from the old cluster
  */
 const ascii = (text: string): Uint8Array => Buffer.from(text, 'latin1');
@@ -35,6 +36,7 @@ export const unstartedKey = ascii('u');
 export const capabilitiesKey = ascii('v');
 export const inheritedEndKey = ascii('r');
 export const historyEndKey = ascii('g');
+export const restoredIndexKey = ascii('k');
 export const divergedKey = ascii('x');
 
 export const snapshotDataStart = ascii('d');

@@ -15,6 +15,7 @@ import {
   peersEnd,
   peersStart,
   promiseKey,
+  restoredIndexKey,
   unstartedKey,
 } from '../disk/keys.js';
 import { readRecord, setRecord } from '../disk/record.js';
@@ -95,11 +96,8 @@ export async function forceNewCluster(
   const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = cluster;
   const incarnation = drawName(random, 4);
   const index = last.index + 1;
-  const origin = makeOrigin(
-    incarnation,
-    birth,
-    succession && { ...succession, restoredIndex: epochIndex(term, index) },
-  );
+  const restoredIndex = epochIndex(term, index);
+  const origin = makeOrigin(incarnation, birth, succession && { ...succession, restoredIndex });
   const configuration = { ...votersOnly([{ ...member, incarnation }], origin), removed };
   const entry = { type: EntryType.config, data: encodeConfiguration(configuration, succession?.timeJumpMs) };
   const block = EntryBlock.encode(index, term, { clusterTime, wallTime: 0 }, [entry]);
@@ -128,6 +126,7 @@ export async function forceNewCluster(
       setIdentity(identity),
       ...(succession === undefined ? [] : [await timeJumpLevel(storage)]),
       ...(succession === undefined || cluster.startsAtOnce ? [] : [setRecord(unstartedKey, succession.kind)]),
+      ...(succession?.kind === 'restored' ? [setRecord(restoredIndexKey, restoredIndex)] : []),
       setRecord(inheritedEndKey, Math.min(before, last.index)),
     ],
     { sync: true },

@@ -63,6 +63,19 @@ async function recovered() {
   return cluster;
 }
 
+it('the state machine frees what was held after a restore, and not after a recovery, whose holders may still run', async () => {
+  const rewinds = async (cluster: TestCluster): Promise<number> => {
+    let count = 0;
+    const stateMachine = Object.assign(new Watched(), { raftHooks: { onRewind: () => count++ } });
+    await (await cluster.start('a', { stateMachine })).apply({ add: 1 });
+    return count;
+  };
+  await using fromBackup = await restored((await lostCluster()).backup);
+  expect(await rewinds(fromBackup)).toBe(1);
+  await using fromSurvivor = await recovered();
+  expect(await rewinds(fromSurvivor)).toBe(0);
+});
+
 describe('the indexes of a restored cluster', () => {
   it('are above those of the lost one, and of an earlier restore of the same backup', async () => {
     const { backup, lastIndex } = await lostCluster();

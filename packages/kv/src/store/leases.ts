@@ -81,11 +81,10 @@ export class Leases {
     this.set(owner === undefined ? { id, ttlMs, deadline, kind } : { id, ttlMs, deadline, kind, owner });
   }
 
-  /** Makes every claim due, and every granted lease with a key that `isHeld` selects. The next wake-up removes them. */
-  endThoseOf(isHeld: (key: string) => boolean): void {
+  /** Makes every lease due that has a key which `isHeld` selects. The next wake-up removes them. */
+  endThoseOf(isHeld: (key: string, lease: Lease) => boolean): void {
     for (const [id, lease] of this.view().entries()) {
-      const isDue = lease.kind === 'claim' || (lease.kind === 'granted' && this.keysOf(id).some(isHeld));
-      if (isDue) this.set({ ...lease, deadline: 0 });
+      if (this.keysOf(id).some((key) => isHeld(key, lease))) this.set({ ...lease, deadline: 0 });
     }
   }
 

@@ -297,6 +297,15 @@ it('after a backup is restored, sequence numbers and the history start above the
   expect(await map.kv.count('', { revision: restoredIndex })).toBe(1);
 });
 
+it('a restore keeps a key with ttlMs at application version 3, where its lease is of the same kind as a claim', async () => {
+  const map = new LoneMap({ version: 3 });
+  await map.kv.set('cached', 1, { ttlMs: 60_000 });
+  const due = map.machine.nextWakeTime();
+  map.machine.raftHooks.onRewind();
+  expect(due).toBeGreaterThanOrEqual(60_000);
+  expect(map.machine.nextWakeTime()).toBe(due);
+});
+
 it('at application version 3, one entry expires about 1,000 leases, and never splits those with equal deadlines', async () => {
   const map = new LoneMap({ version: 3 });
   await map.kv.txn({ then: times(999, (i) => set(`a${i}`, 1, { ttlMs: 1 + i })) });

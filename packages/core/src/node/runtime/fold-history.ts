@@ -9,9 +9,8 @@ import type { Parts } from './parts.js';
  * of a backup with that state leaves.
  */
 export async function foldHistory<C, R, Q, A>(parts: Parts<C, R, Q, A>): Promise<void> {
-  const { applier, snapshots, replayGuard, storage, options } = parts;
+  const { applier, snapshots, replayGuard, storage } = parts;
   await replayGuard?.stop();
-  options.hooks.onRewind?.();
   const capture = (await applier.capture(() => true))!;
   const { index, term } = capture;
   const key = { origin: 'own', index, term } as const;

@@ -1,4 +1,6 @@
 import { RaftError } from '@raft/base';
+import { restoredIndexKey } from '../../disk/keys.js';
+import { readRecord } from '../../disk/record.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Applier } from '../apply/applier.js';
 import { SnapshotMethodError } from '../apply/machine-errors.js';
@@ -44,8 +46,10 @@ export class IndexJump {
   }
 
   private async jump(index: number): Promise<void> {
-    const { replica, driver, clock, applier, snapshotter, capabilities, logger } = this.parts;
+    const { replica, driver, clock, applier, snapshotter, capabilities, logger, storage, options } = this.parts;
     capabilities.use(FeatureLevel.indexJump);
+    // Every other member gets this snapshot, so all have the change, whatever their release.
+    if ((await readRecord<number>(storage, restoredIndexKey)) === index) options.hooks.onRewind?.();
     const capture = (await applier.capture(() => true))!;
     const { term, clusterTime } = capture;
     const written = await snapshotter.writeChunks(receivedKey({ index, term }), capture);
