@@ -28,6 +28,7 @@ export async function history(config: ResolvedConfig, logger: Logger): Promise<C
   const stopped = new AbortController();
   let node: AnyConfiguredNode;
   let running: Promise<void> | undefined;
+  let start: SnapshotMetadata;
   let path = partial;
   let failure: string | null = null;
   let pruned: Awaited<ReturnType<typeof pruneHistory>> | undefined;
@@ -50,10 +51,12 @@ export async function history(config: ResolvedConfig, logger: Logger): Promise<C
     node.checkHealthSoon('history');
   };
 
+  const pruneFor = ({ origin }: SnapshotMetadata['configuration']): ReturnType<typeof pruneHistory> =>
+    pruneHistory(config, path, async (paths) => (await owners.group(paths, origin, decrypt)).own);
+
   const prune = async (): Promise<void> => {
     pruneAt = performance.now() + Math.min(interval, pruneEveryMs);
-    const { origin } = node.configuration().configuration;
-    const now = await pruneHistory(config, path, async (paths) => (await owners.group(paths, origin, decrypt)).own);
+    const now = await pruneFor(node.configuration().configuration);
     pruned = { ...now, limit: now.limit ?? pruned?.limit };
     node.checkHealthSoon('history');
   };
@@ -68,8 +71,17 @@ export async function history(config: ResolvedConfig, logger: Logger): Promise<C
     report(null);
   };
 
-  const onSnapshot = ({ created }: SnapshotMetadata): void => {
-    path = join(directory, `${prefixOf(config)}${Math.floor(created)}-${Date.now()}.history`);
+  const onSnapshot = (snapshot: SnapshotMetadata): void => {
+    start = snapshot;
+    path = join(directory, `${prefixOf(config)}${Math.floor(start.created)}-${Date.now()}.history`);
+  };
+
+  /** Throws unless the room holds the snapshot and a file's share of entries. */
+  const openPartial = async (): Promise<FileHandle> => {
+    await makeDirectoryDurably(directory, 0o700);
+    const { room } = await pruneFor(start.configuration).catch(() => ({ room: Infinity }));
+    if (start.size <= room * (1 - 1 / leastFiles)) return open(partial, 'w', 0o600);
+    throw new Error('backup.directory has no room for it beside the next backup and storage.disk_reserve');
   };
 
   const isFull = (snapshot: SnapshotMetadata, bytes: number): boolean => {
@@ -86,8 +98,7 @@ export async function history(config: ResolvedConfig, logger: Logger): Promise<C
     try {
       for await (const chunk of encryptHistory(node.history({ onSnapshot, isFull }))) {
         waitsSince = performance.now();
-        if (file === undefined) await makeDirectoryDurably(directory, 0o700);
-        file ??= await open(partial, 'w', 0o600);
+        file ??= await openPartial();
         written += chunk.length;
         if (chunk.length > 0) await file.writeFile(chunk);
         else {

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import * as promises from 'node:fs/promises';
 import { join } from 'node:path';
 import { silentLogger } from '@raft/core';
@@ -136,15 +136,46 @@ it('a state above history_size keeps four files, which have no gap', async () =>
   await expect(openBackup(node.directory, { before: 1 })).rejects.toThrow(/^(?!.*gap).*It has the states/);
 });
 
-it('the history takes at most half of the room on its disk', async () => {
+/** A directory on a disk that has `disk.bytes` for it above the store's reserve. */
+function smallDisk(bytes: number) {
+  const disk = { directory: newFolder(), bytes };
+  const reserve = 10_000_000;
   vi.mocked(promises.statfs).mockImplementation(async (path) => {
     const found = await statfs(path);
-    return String(path).endsWith('small') ? { ...found, bavail: 0 } : found;
+    if (path !== disk.directory) return found;
+    const sizes = filesIn(path, '').map((file) => statSync(file, { throwIfNoEntry: false })?.size ?? 0);
+    const bavail = sizes.reduce((free, size) => free - size, reserve + disk.bytes);
+    return { ...found, bsize: 1, blocks: 4 * reserve, bavail };
   });
-  await using node = await member({ directory: join(newFolder(), 'small') });
+  return disk;
+}
+
+it('the history takes at most half of the room on its disk', async () => {
+  const disk = smallDisk(1e9);
+  await using node = await member({ directory: disk.directory, history_size: 1_000 });
+  await node.kv.set('large', randomBytes(300_000));
   await fillFiles(node, 4);
+  const sizes = (ending?: string) => filesIn(disk.directory, ending).map((file) => statSync(file).size);
+  const room = 2.5 * Math.max(...sizes());
+  disk.bytes = 2 * room + 2 * Math.max(0, ...sizes('.backup'));
+  await fillFiles(node, 5);
   await node.expectHealth('healthy', 'removed for the room in backup.directory');
-  expect(filesIn(node.directory).length).toBeLessThan(3);
+  await expect.poll(() => sizes().reduce((sum, size) => sum + size), patiently).toBeLessThan(room);
+});
+
+it('the history leaves the room of the next backup and of the reserve, even if its only file must go', async () => {
+  const disk = smallDisk(1e9);
+  await using node = await member({ directory: disk.directory, interval: '1s', retain: 1 });
+  await node.kv.set('large', randomBytes(500_000));
+  await node.expectRecorded();
+  disk.bytes = 1_600_000;
+  await node.expectHealth('degraded', 'no room for it beside the next backup');
+  await expect
+    .poll(() => filesIn(disk.directory).filter((file) => statSync(file).size > 500_000), patiently)
+    .toEqual([]);
+  disk.bytes = 1e9;
+  await node.expectHealth('healthy', 'reaches back');
+  await node.expectRecorded();
 });
 
 it('deleted data leave the history when they leave the backups', async () => {
