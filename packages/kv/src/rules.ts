@@ -3,10 +3,12 @@ import { IndexedByteOrder } from './engine/byte-order.js';
 import { expireLeases, type Moment } from './engine/lease-times.js';
 import type { ByteOrder } from './engine/scan.js';
 import { MapQuota, type Quota, type QuotaParts } from './quota.js';
+import { namespaceLength } from './recipes/layout.js';
 import type { JobRules } from './recipes/queue/editor.js';
 import { isClaimKey } from './recipes/queue/layout.js';
 import { jobTransitions } from './recipes/queue/transitions.js';
 import type { Change } from './store/change.js';
+import type { Lease } from './store/leases.js';
 import type { KvRecord } from './store/record.js';
 import type { Store } from './store/store.js';
 
@@ -71,3 +73,11 @@ class ChangesHash implements Fingerprint {
 const leaseKind: Rules['leaseKind'] = (key) => (isClaimKey(key) ? 'claim' : 'ttl');
 
 const byteOrder: Rules['byteOrder'] = (store) => new IndexedByteOrder(store.byBytes.peek());
+
+/** Whether the key holds or waits for a lock, a permit, an election or a job, which a restore frees. */
+export function isHolderKey(key: string, { id, kind }: Lease): boolean {
+  // Before application version 4, every key with `ttlMs` has a lease of the kind `claim`, so the kind is not enough.
+  if (kind !== 'granted') return kind === 'claim' && isClaimKey(key);
+  // The locks and elections of etcd's protocol have the key `NAME/LEASE`, with the id in hexadecimal.
+  return namespaceLength(key) >= 0 || key.endsWith(`/${BigInt(id).toString(16)}`);
+}
