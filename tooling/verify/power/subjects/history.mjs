@@ -95,7 +95,10 @@ export const subject = {
     await using past = await open(disk, durable);
     await expectMoment(past.kv, durable);
     // A moment that may not have been synced is right, or is refused.
-    await using recent = await open(disk, latest).catch((error) => assert.equal(error.code, 'RAFT_VALIDATION'));
+    await using recent = await open(disk, latest).catch((error) => {
+      assert.equal(error.code, 'RAFT_VALIDATION');
+      return null;
+    });
     if (recent) await expectMoment(recent.kv, latest);
     if (!step.includes('restore')) return;
     // A restore that was complete before the cut is rejected. The start then shows that it was.
