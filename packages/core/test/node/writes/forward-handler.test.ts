@@ -20,7 +20,7 @@ it.each([
       capabilities,
       disk,
       intake: { isOpen: true },
-      replica: { leadership: {}, term: 3, propose },
+      replica: { leadership: {}, wasRemoved: () => false, term: 3, propose },
       driver: { input: (act: () => void) => act(), time: () => ({ now: 0, wall: 0 }) },
       transport: { send: (_to: string, answer: ProposeResponse) => answers.push(answer) },
       options: { heartbeatIntervalMs: 10, maxLargeCommandBytes: 8 },
