@@ -83,9 +83,11 @@ describe('at the limit of voters', () => {
     const { node } = cluster.leader;
     const old = members().voters.find((id) => id !== node.nodeId);
     const addNode = node.addNode.bind(node);
-    using _add = vi.spyOn(node, 'addNode').mockImplementationOnce(async (...args) => {
+    using _add = vi.spyOn(node, 'addNode').mockImplementation(async (...args) => {
+      if (args[3]?.dryRun) return addNode(...args);
       await node.removeNode(old);
       await expect.poll(() => members().voters, { timeout: 30_000 }).toContain('f');
+      await expect.poll(() => members().oldVoters, { timeout: 30_000 }).toBe(null);
       await node.barrier();
       return addNode(...args);
     });
