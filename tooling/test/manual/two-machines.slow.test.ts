@@ -9,19 +9,14 @@ import { newFolder } from '../../vitest/folders.ts';
 async function twoMachines({ learner }) {
   const folder = newFolder();
   const ports = await freePorts(2);
-  const both = [`a=127.0.0.1:${ports[0]}`, `b=127.0.0.1:${ports[1]}`];
-  const start = async (id, peers = both) => {
+  const peers = [`a=127.0.0.1:${ports[0]}`, `b=127.0.0.1:${ports[1]}`];
+  const start = async (id) => {
     const member = await joinCluster({ id, peers, dir: join(folder, id), thread: false, logger: silentLogger });
     onTestFinished(() => member.stop({ graceful: false }));
     return member;
   };
-  const startFirst = async () => {
-    if (!learner) return start('a');
-    const voter = await start('a', [both[0]]);
-    await voter.addNode('b', '127.0.0.1', ports[1], { learner, timeoutMs: 60_000 });
-    return voter;
-  };
-  const [a, b] = await Promise.all([startFirst(), start('b')]);
+  const [a, b] = await Promise.all([start('a'), start('b')]);
+  if (learner) await a.demoteNode('b', { timeoutMs: 60_000 });
   await b.kv.set('early', 1);
   await b.kv.get('early');
   return { a, b, folder, start };
