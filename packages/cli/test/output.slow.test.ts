@@ -148,6 +148,8 @@ it('every command prints JSON with -o json', async () => {
   walked.add('kv import');
   // It needs a member of joinCluster; directory.slow.test.ts covers its JSON.
   walked.add('console');
+  // It needs a member with backup.directory; history.slow.test.ts covers its JSON.
+  walked.add('history');
   // It has a format of its own.
   walked.add('kv export');
   expect([...walked].sort()).toEqual(allCommands().sort());
