@@ -66,6 +66,28 @@ it.each(Object.entries(settingsOfCopies))(
   },
 );
 
+describe('a clone of a stopped member is not followed at an address of join', () => {
+  const placesOf = (ids: string) => [...ids].map((id) => `${id}.live:7000`);
+
+  it.each([
+    ["on another member's machine", placesOf('abcde'), 'd.live'],
+    ["on another member's machine, if the list lacks its original", placesOf('abcd'), 'd.live'],
+    ['that no member has', placesOf('abcdef'), 'f.live'],
+    ['that is a shared name', ['all.live:7000'], 'e.copy'],
+  ])('%s', async (_, join, address) => {
+    await using sites = await Sites.form('abcde');
+    const storage = await copyOf(sites.members.e!.storage);
+    for (const id of 'abc') await sites.untilAllWrite([await sites.restart(id, { peers: [], join })]);
+    await sites.stop(sites.members.d!, sites.members.e!);
+    const clone = await sites.start('copy', 'e', { peers: [], join, address, storage });
+    sites.network.listeners.set('all.live', sites.network.listeners.get(address)!);
+    expect(await sites.write(clone, 30_000)).toBe(false);
+    await sites.stop(clone);
+    await Promise.all([sites.restart('d'), sites.restart('e')]);
+    await sites.expectUnharmed();
+  });
+});
+
 it("a clone in the original's registry is not dialled while its original runs", async () => {
   const settings = { registry: new MemoryRegistry(), bootstrapExpect: 3 };
   await using sites = await Sites.form('abc', settings);

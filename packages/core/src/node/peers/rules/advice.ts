@@ -13,6 +13,9 @@ import { isSilent } from './answers.js';
 import { isAmong } from './listings.js';
 import { foreignProcess, heardProcesses } from './processes.js';
 
+/** A `join` list that lacks a member, or still has the old address, moves nobody. */
+const wholeList = 'which must list where all members are now';
+
 /** The option in which this node's operator lists the members' addresses. */
 export function addressSetting({ peers, join }: PeerTable['node']['options']): string {
   if (join.length > 0) return 'join';
@@ -38,7 +41,7 @@ function ownMoveAdvice({ node }: PeerTable, silent: readonly Peer[]): string {
   const own = node.ownAddress();
   const place = stored === undefined || isUsable(own, stored) ? own : null;
   const ids = silent.map(({ id }) => id).join(' and ');
-  const restart = `restart ${ids} with ${place === null ? 'its address' : placeText(place)} in join or peers`;
+  const restart = `restart ${ids} with ${place === null ? 'its address' : placeText(place)} in join or peers, ${wholeList}`;
   // Here the membership has the address. That does not reach a member that takes nothing from this node.
   const missed = `${ids} missed a move of ${self}, ${restart}`;
   if (leader !== null) return `If ${missed}`;
@@ -90,7 +93,7 @@ function moveAdvice(table: PeerTable, peer: Peer): string | null {
     .find(({ place }) => place !== null && !isAmong(place, candidates(table, peer)))?.place;
   if (stated == null) return null;
   const place = isUsable(stated, member) ? stated : null;
-  const restart = `restart ${replica.id} with its new address in ${addressSetting(options)}`;
+  const restart = `restart ${replica.id} with its new address in ${addressSetting(options)}, ${wholeList}`;
   const step = `run ${updateCall(id, place)}${replica.leader === null ? ` on a member that has a leader, or else ${restart}` : ''}`;
   return `${ignoring(id, place)}, because it may be a copy. If ${id} has moved, ${step}. If it is a copy, stop it, and start ${id} (see ${copyPage})`;
 }
