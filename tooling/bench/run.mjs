@@ -42,7 +42,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --rounds 5  --seconds 2                        how many windows each, and how long
   --transport tcp  --storage sqlite              other parts, several separated by commas
   --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips
-  --keys 1000000                                 the sizes of the state in large-state and pauses; the missed writes in catch-up
+  --keys 1000000                                 the sizes of the state in peers, large-state and pauses; the missed writes in catch-up
   --megabytes 100,1000                           the sizes of the state in database
   --rows admin,cli-version                       only these rows of interfaces, by their names or first words
   --data /mnt/disk                               where the members keep their data: the disk to measure

@@ -17,3 +17,20 @@ export function median(values) {
 export function quantile(values, share) {
   return values.toSorted((a, b) => a - b)[Math.ceil(share * values.length) - 1] ?? Number.NaN;
 }
+
+/**
+ * The time and the CPU time of one operation over all windows. A median would leave out what happens seldom, such as
+ * a digest or a snapshot.
+ * @param {readonly import('./measure.mjs').Sample[]} samples
+ */
+export function meansOf(samples) {
+  /** @param {(sample: import('./measure.mjs').Sample) => number} of */
+  const sum = (of) => samples.reduce((total, sample) => total + of(sample), 0);
+  const operations = sum((sample) => sample.operations);
+  return {
+    operations,
+    failures: sum((sample) => sample.failures),
+    cpuMicros: sum((sample) => sample.operations * sample.cpuMicrosPerOperation) / operations,
+    micros: sum((sample) => (1e6 * sample.operations) / sample.operationsPerSecond) / operations,
+  };
+}

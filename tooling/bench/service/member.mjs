@@ -1,12 +1,9 @@
 /** A member as `@raft/node` starts it. */
-import { once } from 'node:events';
-import { get } from 'node:http';
-import { json } from 'node:stream/consumers';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { root as checkout } from '../../scripts/lib/workspace.mjs';
 import { instruments } from '../lib/instruments.mjs';
-import { secret } from '../lib/secret.mjs';
+import { joinOptionsOf, statsOf } from './join.mjs';
 import { runOnMap } from './operations.mjs';
 
 /** @typedef {{ root?: string, start?: import('../subjects/service.mjs').Start, servesEtcd?: boolean, etcdApi?: object }} Settings */
@@ -15,31 +12,23 @@ import { runOnMap } from './operations.mjs';
 let kv;
 /** @type {import('../../compat/checkout.mjs').Loader} */
 let loadModule;
-let statusUrl = '';
+let adminPort = 0;
 
 const methods = {
   ...instruments,
   /** @param {import('../../processes/cluster.mjs').MemberPlan & Settings} plan */
-  async start({ root = checkout, start = 'joinCluster', id, peers, folder, adminPort, etcdPort, servesEtcd, etcdApi }) {
+  async start(plan) {
+    const { root = checkout, start = 'joinCluster', folder, etcdPort, servesEtcd, etcdApi } = plan;
     const etcd_api = servesEtcd ? { enabled: true, bind_port: etcdPort, ...etcdApi } : {};
     const backup = start === 'joinCluster with a history' ? { directory: `${folder}-backups` } : {};
     loadModule = loaderOf(root);
-    statusUrl = `http://127.0.0.1:${adminPort}/consensus/status`;
-    const options = {
-      id,
-      peers: peers.map((peer) => `${peer.id}=${peer.address}:${peer.port}`),
-      dir: folder,
-      secret,
-      adminPort,
-      config: { etcd_api, backup, observability: { logging: { level: /** @type {const} */ ('error') } } },
-    };
+    ({ adminPort } = plan);
+    const options = joinOptionsOf(plan);
+    const config = { ...options.config, etcd_api, backup };
     const { joinCluster } = await loadModule('node/index');
-    ({ kv } = await joinCluster({ ...options, thread: start !== 'joinCluster without a thread' }));
+    ({ kv } = await joinCluster({ ...options, config, thread: start !== 'joinCluster without a thread' }));
   },
-  async isLeader() {
-    const [response] = await once(get(statusUrl), 'response');
-    return /** @type {import('@raft/admin-http').NodeStatus} */ (await json(response)).stats.role === 'leader';
-  },
+  isLeader: async () => (await statsOf(adminPort)).role === 'leader',
   /** @param {import('./operations.mjs').ServiceLoad} load */
   load: (load) => runOnMap(load, loadModule, kv),
 };

@@ -33,7 +33,10 @@ export function startCluster({ nodes = 3, syncMs, folder, flags = [], ...setting
   return Cluster.start(new URL('../cluster/member.mjs', import.meta.url), options);
 }
 
-/** Resolves once all running members have the same applied index. @param {MeasuredCluster} cluster */
+/**
+ * Resolves once all running members have the same applied index.
+ * @param {{ ids: string[], member(id: string): { call(method: 'applied'): Promise<number> } }} cluster
+ */
 export function settled(cluster) {
   const applied = () => Promise.all(cluster.ids.map((id) => cluster.member(id).call('applied')));
   // Applying a large state takes minutes.

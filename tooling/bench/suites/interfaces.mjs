@@ -4,6 +4,7 @@ import { rows } from '../interfaces/rows.mjs';
 import { takeTurns } from '../lib/compare.mjs';
 import { short } from '../lib/numbers.mjs';
 import { profile } from '../lib/profiling.mjs';
+import { meansOf } from '../lib/statistics.mjs';
 import { prepare } from '../lib/warm-up.mjs';
 
 /** For the list of suites and the report. */
@@ -89,20 +90,11 @@ async function measureRow(row, context, profiles) {
   }
 }
 
-/**
- * Means over all windows. A median would leave out what happens seldom, such as a digest or a snapshot.
- * @param {string} name @param {import('../lib/measure.mjs').Sample[]} samples @returns {Cost}
- */
+/** @param {string} name @param {import('../lib/measure.mjs').Sample[]} samples @returns {Cost} */
 function costOf(name, samples) {
-  /** @param {(sample: import('../lib/measure.mjs').Sample) => number} of */
-  const sum = (of) => samples.reduce((total, sample) => total + of(sample), 0);
-  const failures = sum((sample) => sample.failures);
+  const { failures, cpuMicros, micros } = meansOf(samples);
   if (failures > 0) throw new Error(`${failures} operations of ${name} failed`);
-  const operations = sum((sample) => sample.operations);
-  return {
-    cpuMicros: sum((sample) => sample.operations * sample.cpuMicrosPerOperation) / operations,
-    micros: sum((sample) => (1e6 * sample.operations) / sample.operationsPerSecond) / operations,
-  };
+  return { cpuMicros, micros };
 }
 
 /** @param {Measured[]} results @param {Context} context @returns {import('../report/table.mjs').Table} */
