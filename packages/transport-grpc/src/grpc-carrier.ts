@@ -97,11 +97,6 @@ export class GrpcCarrier implements Carrier {
     return this.entrance.listen();
   }
 
-  /** Node's HTTP/2 writes at the end of this event-loop iteration. */
-  afterFlush(done: () => void): void {
-    setImmediate(done);
-  }
-
   async close(): Promise<void> {
     this.isClosing = true;
     this.unaryCalls.close();

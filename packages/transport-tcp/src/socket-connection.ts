@@ -56,6 +56,10 @@ export class SocketConnection implements Connection {
     return this.writer.unsentBytes;
   }
 
+  get isHolding(): boolean {
+    return this.writer.isHolding;
+  }
+
   get sentBytes(): number {
     return this.socket.bytesWritten - this.socket.writableLength;
   }

@@ -12,6 +12,8 @@ export class SocketWriter {
   private readonly waiting: Buffer[] = [];
   private waitingBytes = 0;
   private isGathering = false;
+  /** The bytes that the socket was last given at once. */
+  private lastBytes = 0;
 
   constructor(private readonly socket: Socket) {
     // A socket filled below its high water mark never emits `drain`.
@@ -22,6 +24,11 @@ export class SocketWriter {
   /** Bytes written but still buffered in this process. */
   get unsentBytes(): number {
     return this.waitingBytes + this.socket.writableLength;
+  }
+
+  /** Whether bytes wait for an earlier write. The socket passes on one write at a time, at once if the kernel has room. */
+  get isHolding(): boolean {
+    return this.waitingBytes > 0 || this.socket.writableLength > this.lastBytes;
   }
 
   write(frame: Buffer): void {
@@ -52,6 +59,7 @@ export class SocketWriter {
     const { socket } = this;
     while (this.waitingBytes > 0 && socket.writable && socket.writableLength < maxBytes) {
       const room = maxBytes - socket.writableLength;
+      this.lastBytes = Math.min(room, this.waitingBytes);
       if (this.waiting.length === 1 && this.waitingBytes <= room) {
         this.waitingBytes = 0;
         socket.write(this.waiting.pop()!);

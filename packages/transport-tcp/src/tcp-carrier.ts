@@ -46,10 +46,6 @@ export class TcpCarrier implements Carrier {
     return entrance.listen();
   }
 
-  afterFlush(done: () => void): void {
-    done();
-  }
-
   async close(): Promise<void> {
     await Promise.all([this.entrance?.close(), this.dialled.closed()]);
   }

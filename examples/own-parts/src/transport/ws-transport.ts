@@ -57,7 +57,6 @@ function wsCarrier(settings: TransportSettings, context: TransportContext): Carr
       });
       return entrance.listen();
     },
-    afterFlush: (done) => done(),
     async close() {
       const closing = [...dialled].map((socket) => new Promise((resolve) => socket.once('close', resolve)));
       await Promise.all([entrance.close(), ...closing]);

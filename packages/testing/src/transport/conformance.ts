@@ -7,6 +7,7 @@ import { atMostOnceCases } from './cases/at-most-once.js';
 import type { Case } from './cases/case.js';
 import { deadConnectionCases } from './cases/dead-connections.js';
 import { deliveryCases } from './cases/delivery.js';
+import { flushCases } from './cases/flush.js';
 import { hostileCases } from './cases/hostile.js';
 import { identityCases } from './cases/identity.js';
 import { lifecycleCases } from './cases/lifecycle.js';
@@ -29,12 +30,13 @@ const groups: Readonly<Record<string, readonly Case[]>> = {
   limits: limitCases,
   lifecycle: lifecycleCases,
   'optional members': optionalCases,
+  flush: flushCases,
   'hostile bytes': hostileCases,
   TLS: tlsCases,
   'cluster secret': secretCases,
 };
 
-const everything: TransportCapabilities = {
+const everything: Required<TransportCapabilities> = {
   tcp: true,
   connections: true,
   handshake: true,
@@ -42,6 +44,7 @@ const everything: TransportCapabilities = {
   lanes: true,
   messageLimit: true,
   clusterSecret: true,
+  completeFlush: true,
 };
 
 /**

@@ -40,6 +40,8 @@ export interface TransportCapabilities {
   readonly messageLimit: boolean;
   /** A peer without the `clusterSecret` is rejected, and the secret encrypts the connections. */
   readonly clusterSecret: boolean;
+  /** Messages have left, at their full size, when `flush` calls `done`. Turn it off for a transport that compresses. */
+  readonly completeFlush?: boolean;
 }
 
 /** A requirement of a case. */

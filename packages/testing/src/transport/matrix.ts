@@ -48,7 +48,7 @@ export function transportMatrix(options: TransportMatrix, runner: TestRunner = n
     const title = `${name} ${protection}${enabled ? ', with compression' : ''}`;
     // The TLS and secret cases set their own options, so they run only once, and the matrix leaves nothing out.
     const isFirst = protection === 'plain' && !enabled;
-    const capabilities = { clusterSecret: isFirst };
+    const capabilities = { clusterSecret: isFirst, completeFlush: !enabled };
     transportConformance(
       { name: title, setup, capabilities, effort, ...(isFirst && { certificates }) },
       withoutLeftOut(runner),

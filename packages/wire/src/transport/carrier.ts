@@ -53,6 +53,11 @@ export interface Connection {
   readonly remote: string;
   /** Bytes written but still buffered in this process. */
   readonly unsentBytes: number;
+  /**
+   * Whether any of the `unsentBytes` have not reached the kernel yet. Optional: it saves a flush one event-loop iteration where
+   * a write is reported as complete later than it is, as with TLS.
+   */
+  readonly isHolding?: boolean;
   /** Bytes that have left this process since the connection was made. */
   readonly sentBytes: number;
   /** The largest payload to accept. A larger one closes the connection. */
@@ -63,7 +68,7 @@ export interface Connection {
   admit(): void;
   /** Sends a frame made by `Carrier.seal`. Does nothing on a closed connection. */
   write(frame: Buffer): void;
-  /** Starts sending the written frames. They have been sent when the `afterFlush` callback runs. */
+  /** Starts sending the written frames. The transport then waits for the `unsentBytes`, as long as `sentBytes` grows. */
   flush(): void;
   /** No frame is read until `resume`. */
   pause(): void;
@@ -95,8 +100,11 @@ export interface Carrier {
    * `RAFT_TRANSPORT_UNAVAILABLE` and leaves nothing open.
    */
   listen(accept: (connection: Connection) => ConnectionEvents): Promise<number>;
-  /** Calls `done`, possibly synchronously, once all flushed data has been passed to the kernel. */
-  afterFlush(done: () => void): void;
+  /**
+   * Calls `done`, possibly synchronously, once all flushed data has been passed to the kernel. Only needed if a connection
+   * holds data that its `unsentBytes` do not count.
+   */
+  afterFlush?(done: () => void): void;
   /** Stops accepting and resolves once every connection is closed. The connections' users must close them. */
   close(): Promise<void>;
 }

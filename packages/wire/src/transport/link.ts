@@ -91,6 +91,11 @@ export class Link {
     return this.state.name === 'dialling' || this.failures > 0;
   }
 
+  /** The connection that takes the messages, if there is one. */
+  get connection(): Connection | undefined {
+    return this.outbox.connection;
+  }
+
   get queuedBytes(): number {
     return this.outbox.bytes;
   }
@@ -140,10 +145,6 @@ export class Link {
     state.replacement?.close();
     this.dialledAt = this.now();
     state.replacement = this.connect((events) => new Outbound(peer, purpose, environment, events, this.failures));
-  }
-
-  flush(): void {
-    this.outbox.release();
   }
 
   private push(message: Message): void {

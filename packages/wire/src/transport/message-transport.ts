@@ -12,9 +12,10 @@ import { type CircuitLimits, type CircuitStatus, Circuits } from '@raft/resilien
 import { messageEncoder } from '../encoder.js';
 import { Acceptor } from './acceptor.js';
 import { isWildcard, loopbackFor } from './address.js';
-import { type Carrier, FrameKind } from './carrier.js';
+import { type Carrier, type Connection, FrameKind } from './carrier.js';
 import { reportCertificateProblems, requireUsages } from './certificate-check.js';
 import { Compressor } from './compressor.js';
+import { Departures } from './departures.js';
 import type { Environment } from './environment.js';
 import { identify } from './identify.js';
 import { keysOf } from './keys.js';
@@ -47,6 +48,7 @@ export class MessageTransport implements AdjustableTransport {
   private readonly configured = new Map<string, PeerAddress>();
   /** Peers that something was sent to. */
   private readonly peers = new Map<string, Peer>();
+  private readonly departures = new Departures();
   private readonly traffic = new TrafficCounter();
   private readonly limits = new PeerLimitsTable((peerId) => this.configured.has(peerId));
   private readonly circuits: Circuits;
@@ -116,9 +118,11 @@ export class MessageTransport implements AdjustableTransport {
   }
 
   flush(done: () => void): void {
-    for (const peer of this.peers.values()) peer.flush();
-    if (this.running === undefined) done();
-    else this.running.environment.carrier.afterFlush(done);
+    const busy: Connection[] = [];
+    for (const peer of this.peers.values()) peer.flush(busy);
+    const carrier = this.running?.environment.carrier;
+    if (carrier?.afterFlush === undefined) this.departures.wait(busy, done);
+    else carrier.afterFlush(() => this.departures.wait(busy, done));
   }
 
   addPeer(peer: PeerAddress): void {

@@ -4,7 +4,10 @@ import type { CircuitLimits } from '@raft/resilience';
 import { defaultPeerNames, isPeerName } from './peer-names.js';
 import { protectionProblems } from './protection.js';
 
-/** Compression of single messages (RFC 1950), used towards peers that can read it. */
+/**
+ * Compression of single messages (RFC 1950), used towards peers that can read it. A leader does not wait for it, so a compressed
+ * message may leave only after the leader's own sync.
+ */
 export interface CompressionOptions {
   /** Default false. Reading compressed messages needs no option. */
   readonly enabled?: boolean;

@@ -32,9 +32,9 @@ export class Outbox {
     return true;
   }
 
-  /** Flushes the frames that are ready. */
-  release(): void {
-    this.way?.connection.flush();
+  /** Where the frames go that are ready. */
+  get connection(): Connection | undefined {
+    return this.way?.connection;
   }
 
   /** Starts writing frames to `connection`. */

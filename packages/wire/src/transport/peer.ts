@@ -2,6 +2,8 @@ import { type Lane, laneOf } from '@raft/base/helpers';
 import type { AddressProblem, Message, PeerAddress, PeerTransportStats } from '@raft/core';
 import type { CircuitBreaker } from '@raft/resilience';
 import { familyProblem, nameProblem } from './address-problem.js';
+import type { Connection } from './carrier.js';
+import { isHolding } from './departures.js';
 import type { Environment } from './environment.js';
 import type { Purpose } from './handshakes.js';
 import { Link } from './link.js';
@@ -72,9 +74,13 @@ export class Peer {
     this.link(lane).send(message);
   }
 
-  /** Flushes the messages sent so far. */
-  flush(): void {
-    for (const { link } of this.links.values()) link.flush();
+  /** Flushes the messages sent so far, and adds the connections that have not sent all of them to `busy`. */
+  flush(busy: Connection[]): void {
+    for (const { link } of this.links.values()) {
+      const { connection } = link;
+      connection?.flush();
+      if (connection !== undefined && isHolding(connection)) busy.push(connection);
+    }
   }
 
   /** Reports a message that was lost before it reached a link. */
