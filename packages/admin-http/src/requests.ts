@@ -1,6 +1,6 @@
+import { type ClusterInfo, RaftError, type RaftEvent } from '@raft/base';
 import { viaProxy } from '@raft/base/helpers';
 import { reduceError, withoutCredentials } from '@raft/base/internal';
-import { type ClusterInfo, RaftError, type RaftEvent } from '@raft/core';
 import type { ProblemDocument } from '@raft/middleware';
 import { readEvents } from './http/read-events.js';
 import {

@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { guardCallback, quotesApplication } from '@raft/base/internal';
-import { RaftError } from '@raft/core';
 import type { AdminApiOptions } from './options.js';
 
 /** Applies the option `reword`. If that fails, the text stays as it is: an error must still reach its caller. */

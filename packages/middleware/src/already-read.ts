@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 
 /** The error for a request whose body a parser has taken. */
 export function alreadyRead(): RaftError {

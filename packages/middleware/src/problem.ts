@@ -1,4 +1,4 @@
-import { RaftError, type RaftErrorCode } from '@raft/core';
+import { RaftError, type RaftErrorCode } from '@raft/base';
 
 export interface ProblemContext {
   readonly leader: string | null;

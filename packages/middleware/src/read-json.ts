@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { findLoss } from '@raft/base/helpers';
-import { RaftError } from '@raft/core';
 import { alreadyRead } from './already-read.js';
 import { type BodyReader, bodyOf, discard, type WithBody } from './bodies.js';
 

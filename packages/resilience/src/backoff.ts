@@ -1,5 +1,5 @@
+import { type Random, systemRandom } from '@raft/base';
 import { Backoff as Delays, pause } from '@raft/base/helpers';
-import { type Random, systemRandom } from '@raft/core';
 import { backoffRules } from './options.js';
 
 /** The delays between retries. */

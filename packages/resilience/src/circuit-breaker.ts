@@ -1,4 +1,4 @@
-import { RaftError, type RaftErrorCode } from '@raft/core';
+import { RaftError, type RaftErrorCode } from '@raft/base';
 import {
   BrokenCircuitError,
   type CircuitBreakerPolicy,

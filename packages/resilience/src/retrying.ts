@@ -1,5 +1,5 @@
+import { isRetryable, RaftError } from '@raft/base';
 import { pause } from '@raft/base/helpers';
-import { isRetryable, RaftError } from '@raft/core';
 import { ConstantBackoff, handleWhen, retry } from 'cockatiel';
 import { Backoff, type BackoffOptions } from './backoff.js';
 import { retryRules } from './options.js';

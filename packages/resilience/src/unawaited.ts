@@ -1,5 +1,5 @@
 import { isPromise } from 'node:util/types';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 
 /** Nothing waits for a listener, so the rejection of an `async` one would end the process. It becomes a warning. */
 export function unawaited(listener: string, result: unknown): void {

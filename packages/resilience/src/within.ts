@@ -1,5 +1,5 @@
+import { RaftError, type RaftErrorCode } from '@raft/base';
 import { cancellable } from '@raft/base/helpers';
-import { RaftError, type RaftErrorCode } from '@raft/core';
 
 export interface WithinOptions {
   /** When it aborts, the call rejects with its reason. */

@@ -1,4 +1,4 @@
-import { type ApplyOptions, type Codec, RaftError, type ReadOptions } from '@raft/core';
+import { type ApplyOptions, type Codec, RaftError, type ReadOptions } from '@raft/base';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { decode, decodeCall, encode } from './codec.js';
 import { Plan } from './drafts/plan.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { isObject, kindOf } from './values/kinds.js';
 
 const shownFields = 10;

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { AccessControl, AccessRole as Role, ServedNode } from '@raft/base';
-import { type ApplyOptions, RaftError, type WatchOptions } from '@raft/core';
+import { type ApplyOptions, RaftError, type WatchOptions } from '@raft/base';
 import { callerOf, credentialsOf, validUntilOf } from '../http/caller.js';
 import { Identities, type Identity } from './identify.js';
 import { StateCalls } from './state-calls.js';

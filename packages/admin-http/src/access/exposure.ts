@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { isLoopbackHost } from '@raft/base/helpers';
-import { RaftError } from '@raft/core';
 import type { AdminServerOptions } from '../options.js';
 
 /** Rejects the options of a server that would be open to more callers than they suggest. */

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import type { CallName, CommandBatch } from '@raft/base/internal';
 import {
   type ApplyOptions,
   type ApplyResult,
@@ -8,7 +7,8 @@ import {
   type ReadResult,
   type WatchBatch,
   type WatchOptions,
-} from '@raft/core';
+} from '@raft/base';
+import type { CallName, CommandBatch } from '@raft/base/internal';
 import type { Identities, Identity } from './identify.js';
 
 /** Notes the changes of one command. `failed` returns the error for the caller. */

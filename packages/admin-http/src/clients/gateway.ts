@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { ServedNode } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { clientProtocol, isBinaryFrame, releaseHeader } from '@raft/base/client-protocol';
 import { release15 } from '@raft/base/helpers';
 import type { ByteBudget } from '@raft/base/internal';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
-import { RaftError } from '@raft/core';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes } from '../api.js';

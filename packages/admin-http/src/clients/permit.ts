@@ -1,6 +1,6 @@
+import { RaftError } from '@raft/base';
 import { accessTo } from '@raft/base/client-protocol';
 import type { Permit as ClientPermit } from '@raft/client-server';
-import { RaftError } from '@raft/core';
 import type { Credentials, Identities, Identity } from '../access/identify.js';
 import { StateCalls } from '../access/state-calls.js';
 

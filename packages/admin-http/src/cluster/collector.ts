@@ -1,5 +1,5 @@
 import type { ServedNode } from '@raft/base';
-import { EntryType, type LogEntry, type MemberReport, RaftError } from '@raft/core';
+import { EntryType, type LogEntry, type MemberReport, RaftError } from '@raft/base';
 import { maxEvents, maxSamples, Recorder, type Recording } from './recorder.js';
 import { mergedSamples } from './samples.js';
 import { timelineOf } from './timeline.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 
 /** The error for a body above `maxBodyBytes`. `maxCommandBytes` is given if the body is a command. */
 export function bodyTooLarge(maxBodyBytes: number, maxCommandBytes: number | undefined): RaftError {

@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { isFixedHost } from '@raft/base/helpers';
-import { RaftError } from '@raft/core';
 import { isForbiddenWrite, type PlainRequest } from '@raft/middleware';
 
 export function rejectForeignPages(request: PlainRequest, allowedOrigins: readonly string[]): void {

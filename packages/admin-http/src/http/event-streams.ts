@@ -1,4 +1,4 @@
-import { RaftError, type RaftEvent } from '@raft/core';
+import { RaftError, type RaftEvent } from '@raft/base';
 import { type Chunk, EventLog, isNotable } from './event-log.js';
 import { greeting } from './read-events.js';
 import { streamResponse } from './stream-response.js';

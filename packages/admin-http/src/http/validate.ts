@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import type { z } from 'zod';
 import english from 'zod/v4/locales/en.js';
 

@@ -1,6 +1,6 @@
 import type { ServedNode } from '@raft/base';
+import { RaftError } from '@raft/base';
 import { queryFailure } from '@raft/base/internal';
-import { RaftError } from '@raft/core';
 import * as z from 'zod';
 import { credentialsOf } from '../http/caller.js';
 import { type Route, route } from '../route.js';

@@ -1,6 +1,6 @@
 import type { ServedNode } from '@raft/base';
+import { type LogEntry, RaftError } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
-import { type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';

@@ -1,5 +1,5 @@
 import type { ServedNode } from '@raft/base';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 
 /** Longer than an election or a burst of writes delays a read. */
 const readWithinMs = 3_000;

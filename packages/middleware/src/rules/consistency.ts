@@ -1,4 +1,4 @@
-import { type Consistency, RaftError, type ReadOptions } from '@raft/core';
+import { type Consistency, RaftError, type ReadOptions } from '@raft/base';
 import { leaderUrlOf } from '../leader-url.js';
 import type { Middleware, RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { leaderUrlOf } from '../leader-url.js';
 import type { Middleware, RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';

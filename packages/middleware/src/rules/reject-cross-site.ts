@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { isSafeMethod } from '../methods.js';
 import type { Middleware } from '../middleware.js';
 import { problemResponse } from '../problem.js';

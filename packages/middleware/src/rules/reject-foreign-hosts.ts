@@ -1,5 +1,5 @@
+import { RaftError } from '@raft/base';
 import { isFixedHost } from '@raft/base/helpers';
-import { RaftError } from '@raft/core';
 import type { Middleware } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 

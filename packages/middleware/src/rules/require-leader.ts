@@ -1,4 +1,4 @@
-import { NotLeaderError, RaftError } from '@raft/core';
+import { NotLeaderError, RaftError } from '@raft/base';
 import { forward, wasForwarded } from '../forward.js';
 import { leaderUrlOf, type UrlOf } from '../leader-url.js';
 import { isSafeMethod } from '../methods.js';

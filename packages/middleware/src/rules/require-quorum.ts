@@ -1,4 +1,4 @@
-import { NoQuorumError } from '@raft/core';
+import { NoQuorumError } from '@raft/base';
 import { leaderUrlOf } from '../leader-url.js';
 import { clusterOf, type Middleware, type RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';

@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { replaceDurably } from '@raft/core/storage';
 import type { MemberSettings } from '../member/sources.js';
 import type { Profile } from './profile.js';

@@ -1,5 +1,5 @@
 import { workerData } from 'node:worker_threads';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { isOwnDiscovery, type JoinAsMember } from '../join-options.js';
 import { applicationFileOf, ownModuleAdvice } from '../machines/application-module.js';
 import { allOf, isDefinition, isExported, type LoadedMachine, type Machines, mapMachines } from '../machines/source.js';

@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events';
 import { clearInterval, setInterval, setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import { type Logger, RaftError, type StopOptions, TimeoutError } from '@raft/base';
 import type { MachineCode } from '@raft/base/internal';
-import { type Logger, RaftError, type StopOptions, TimeoutError } from '@raft/core';
 import type { Profile } from '../directory/profile.js';
 import type { MemberParts } from '../member/start.js';
 import { deliver } from '../service/telemetry.js';

@@ -1,8 +1,8 @@
 import type { MessagePort } from 'node:worker_threads';
+import { RaftError } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
 import { realNow } from '@raft/base/internal';
 import type { Dial } from '@raft/client/carrier';
-import { RaftError } from '@raft/core';
 import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';
 import { portWire } from './port.js';
 import { FramedSocket, type Hello, socketWire } from './socket.js';

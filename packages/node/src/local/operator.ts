@@ -1,9 +1,9 @@
 /** Connections for the CLI, which uses a directory's member but never runs it. */
 
 import type { Socket } from 'node:net';
+import { RaftError } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
 import { type Client, localClient } from '@raft/client/carrier';
-import { RaftError } from '@raft/core';
 import { readRecord } from '../directory/record.js';
 import { connectTo } from './address.js';
 import { localDial } from './dial.js';

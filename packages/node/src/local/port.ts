@@ -3,9 +3,9 @@
  * to acknowledge each frame that is longer than `smallLength`.
  */
 import type { MessagePort } from 'node:worker_threads';
+import { RaftError } from '@raft/base';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientServer, ConnectionOptions } from '@raft/client-server';
-import { RaftError } from '@raft/core';
 
 /**
  * A frame above this length counts as unsent in the member's flow control until the client acknowledges it. Otherwise

@@ -5,11 +5,11 @@
  */
 
 import type { Socket } from 'node:net';
+import { RaftError } from '@raft/base';
 import { isBinaryFrame } from '@raft/base/client-protocol';
 import type { MachineCode } from '@raft/base/internal';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientConnection, ClientServer, ConnectionOptions } from '@raft/client-server';
-import { RaftError } from '@raft/core';
 import { GrpcReader, grpcPrefixBytes, writeGrpcPrefix } from '@raft/wire/grpc';
 import type { Profile } from '../directory/profile.js';
 

@@ -1,5 +1,15 @@
 import { Readable } from 'node:stream';
 import {
+  type AppliedEntry,
+  CommandRejected,
+  type EntryContext,
+  RaftError,
+  type SnapshotContext,
+  type StateMachine,
+  type WatchContext,
+  type Watcher,
+} from '@raft/base';
+import {
   applicationVersionOf,
   type CallName,
   type CommandNeeds,
@@ -37,16 +47,6 @@ import {
   unpack,
   unpackRequest,
 } from '@raft/client/internal';
-import {
-  type AppliedEntry,
-  CommandRejected,
-  type EntryContext,
-  RaftError,
-  type SnapshotContext,
-  type StateMachine,
-  type WatchContext,
-  type Watcher,
-} from '@raft/core';
 import type { Chunks } from './sections.js';
 import type { StateMachineParts } from './source.js';
 

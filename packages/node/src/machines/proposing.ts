@@ -1,7 +1,8 @@
 /** How a member turns a call of a state machine beside the map into a log entry. */
+
+import { RaftError } from '@raft/base';
 import type { MachineHooks } from '@raft/base/internal';
 import { isMachineCall, type MachineCall } from '@raft/client/internal';
-import { RaftError } from '@raft/core';
 import type { HostedMachine } from './hosted-machine.js';
 
 /** The JSON of a call without its name and data. */

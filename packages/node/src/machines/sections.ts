@@ -3,7 +3,7 @@
  * state machines' versions, the second is the map, and the state machines follow in the order of that JSON. A section
  * is chunks, each after its length (u32, little-endian), and then the length 0.
  */
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import { ByteQueue, withMachinesMagic } from '@raft/kv/internal';
 
 type Stream = AsyncIterable<Uint8Array>;

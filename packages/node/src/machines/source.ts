@@ -2,8 +2,8 @@
 import { createRequire } from 'node:module';
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { type Codec, RaftError, type StateMachine } from '@raft/base';
 import type { OptionRules } from '@raft/base/helpers';
-import { type Codec, RaftError, type StateMachine } from '@raft/core';
 import { applicationFileOf, ownModuleAdvice, unlessStuck } from './application-module.js';
 
 type AnyMachine = StateMachine<never, unknown, never, unknown>;

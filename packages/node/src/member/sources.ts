@@ -1,3 +1,4 @@
+import { type PeerAddress, RaftError } from '@raft/base';
 import {
   type Config,
   type ConfigSource,
@@ -7,7 +8,6 @@ import {
   loadConfig,
   type ResolvedConfig,
 } from '@raft/config';
-import { type PeerAddress, RaftError } from '@raft/core';
 
 /** The member's settings from `joinCluster`. They can be sent to another thread. */
 export interface MemberSettings {

@@ -1,7 +1,7 @@
+import { type Logger, RaftError, type RaftEvent } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
 import { Emitter, setTimer } from '@raft/base/internal';
 import type { Client } from '@raft/client/carrier';
-import { type Logger, RaftError, type RaftEvent } from '@raft/core';
 import type { ServiceSource } from './api.js';
 
 /** Keeps the member subscribed to the events that this process listens for, across connections. */

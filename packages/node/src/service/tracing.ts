@@ -1,9 +1,9 @@
 /** The application's OpenTelemetry SDK exists only in its own thread, so all spans are created there. */
 
+import { isRetryable, type Logger, type SpanEnd, type TracedStep } from '@raft/base';
 import type { NodeStatus } from '@raft/base/client-protocol';
 import { lateLoad } from '@raft/base/internal';
 import type { Client } from '@raft/client/carrier';
-import { isRetryable, type Logger, type SpanEnd, type TracedStep } from '@raft/core';
 
 /** Work that the member's thread has done: the steps of commands, or a task such as an election. */
 export interface MemberSpans {

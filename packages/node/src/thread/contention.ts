@@ -1,8 +1,8 @@
 /** Decides which of the processes that share a directory runs its member: the one that gets the lock of the store. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { RaftError, type Storage } from '@raft/base';
 import { Backoff } from '@raft/base/helpers';
-import { RaftError, type Storage } from '@raft/core';
 import { isServed } from '../local/address.js';
 import { patientReport } from '../member/until-current.js';
 

@@ -1,6 +1,6 @@
+import { type CallOptions, RaftError, type RaftErrorCode } from '@raft/base';
 import type { RemoteNode } from '@raft/client';
 import { localClient } from '@raft/client/carrier';
-import { type CallOptions, RaftError, type RaftErrorCode } from '@raft/core';
 import { KvClient, type KvNode } from '@raft/kv';
 import { localDial, type OwnMember } from '../local/dial.js';
 import type { Route, ThreadData } from './protocol.js';

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import type { MessagePort } from 'node:worker_threads';
+import { RaftError } from '@raft/base';
 import { release15 } from '@raft/base/helpers';
 import { ClientServer } from '@raft/client-server';
 import type { ConfiguredNode } from '@raft/config';
-import { RaftError } from '@raft/core';
 import { conflictWithRunning, servesMore } from '../directory/conflicts.js';
 import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';

@@ -1,9 +1,9 @@
 /** The messages between the application's thread (the *host*) and the thread that `joinCluster` starts. */
 
 import type { MessagePort } from 'node:worker_threads';
+import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/base';
 import { type MachineCode, realNow } from '@raft/base/internal';
 import type { ClientTls } from '@raft/client';
-import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
 import type { Profile } from '../directory/profile.js';
 import type { Hello } from '../local/socket.js';
 import type { MachineLocation, Machines } from '../machines/source.js';

@@ -1,6 +1,6 @@
 import { clearInterval, setInterval } from 'node:timers';
 import type { MessagePort } from 'node:worker_threads';
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import type { MemberParts } from '../member/start.js';
 import { LeaseConnection, loadClient } from './lease-connection.js';
 import { LeaseKeeper } from './lease-keeper.js';

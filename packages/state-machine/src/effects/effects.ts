@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
+import { CommandRejected, type EntryContext, RaftError } from '@raft/base';
 import { type BeginMapWrites, type EffectHooks, machineRejections, type TimerFailure } from '@raft/base/internal';
-import { CommandRejected, type EntryContext, RaftError } from '@raft/core';
 import type { Message } from '../types.js';
 import { copyOf } from '../values/copy.js';
 import { CommandEffects, type CommandEffectsParts } from './command-effects.js';

@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError } from '@raft/base';
 import type { Library } from '../drafts/transaction.js';
 import { LegacyStore } from '../legacy/store.js';
 import { access } from '../values/containers.js';
