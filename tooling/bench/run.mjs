@@ -19,7 +19,7 @@ import { formatTable } from './report/table.mjs';
  * @property {number[] | undefined} bytes of a command, likewise
  * @property {number[] | undefined} keys in the state, likewise
  * @property {number[] | undefined} megabytes of a database, likewise
- * @property {string[] | undefined} rows of the suite `interfaces`; otherwise all
+ * @property {string[] | undefined} rows of the suites `interfaces` and `jobs`; otherwise all
  * @property {import('./subjects/cluster.mjs').Conditions} conditions those from the command line
  * @property {boolean} quick a smoke test
  * @property {number} rounds
@@ -44,7 +44,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips
   --keys 1000000                                 the sizes of the state in peers, large-state and pauses; the missed writes in catch-up
   --megabytes 100,1000                           the sizes of the state in database
-  --rows admin,cli-version                       only these rows of interfaces, by their names or first words
+  --rows admin,cli-version                       only these rows of interfaces, by their names or first words; or of jobs
   --data /mnt/disk                               where the members keep their data: the disk to measure
   --against ../other                             the build of another checkout beside this one
   --costs                                        for each process: CPU time, instructions, system calls, switches and bytes

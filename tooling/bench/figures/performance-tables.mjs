@@ -6,6 +6,7 @@ import { overload } from './overload.mjs';
 /**
  * @typedef {import('./pages.mjs').Figures} Figures
  * @typedef {{ rows: import('../lib/compare.mjs').Row[] }} Rates
+ * @typedef {Rates & { recordRows: Rates['rows'] }} Peers
  * @typedef {Record<'kills' | 'transfers', Record<string, import('../lib/distribution.mjs').Distribution>>} Failovers
  * @typedef {{ operation: string, on: string, isConcurrent: boolean }} CallKind
  * @typedef {CallKind & { networkMs: number, limitMs: number, p50Ms: Record<string, number> }} Call
@@ -114,33 +115,59 @@ const roundTrips = {
   },
 };
 
-/** @param {import('../lib/compare.mjs').Row} row */
+/** @param {import('./cells.mjs').Row} row */
 const leaderMiB = (row) => integer(row.median.firstResidentBytes / 2 ** 20);
+
+const peerClients = [1, 64, 1_024];
+
+/** @param {Peers} data @param {number} records @param {number} clients */
+function definitionRow({ recordRows }, records, clients) {
+  const rowOf = (/** @type {string} */ kind) =>
+    findRow(recordRows, { subject: `${kind}, ${integer(records)} records`, clients });
+  const row = rowOf('definition');
+  return { row, overMap: rateOver(row, rowOf('map').subject, 2) };
+}
 
 /** @type {Figures} */
 const peers = {
   options: { rounds: '3', seconds: '1' },
-  head: "| subject | clients | writes/s | p50 ms | p99 ms | × tuned hashicorp/raft | leader's resident MiB |\n|---|--:|--:|--:|--:|--:|--:|",
-  rows(/** @type {Rates} */ { rows }) {
+  head: "| subject | clients | writes/s | p50 ms | p99 ms | × tuned hashicorp/raft | leader's resident MiB | × the map |\n|---|--:|--:|--:|--:|--:|--:|--:|",
+  rows(/** @type {Peers} */ data) {
     const subjects = {
       '`joinCluster`': 'joinCluster',
       '`joinCluster` on a follower': 'joinCluster on a follower',
       'TCP, SQLite, counter': 'tcp + sqlite + counter',
       'hashicorp/raft at its defaults': 'hashicorp/raft',
     };
-    return Object.entries(subjects).flatMap(([label, subject]) =>
-      [1, 64, 1_024].map((clients) => {
-        const row = findRow(rows, { subject, clients });
-        return [
-          clients === 1 ? label : '',
-          integer(clients),
-          integer(row.median.operationsPerSecond),
-          ...latencies(row),
-          rateOver(row, tunedHashicorp),
-          leaderMiB(row),
-        ];
+    /** @param {string} label @param {import('./cells.mjs').Row} row @param {string} overMap */
+    const cells = (label, row, overMap) => [
+      row.clients === 1 ? label : '',
+      integer(row.clients),
+      integer(row.median.operationsPerSecond),
+      ...latencies(row),
+      rateOver(row, tunedHashicorp),
+      leaderMiB(row),
+      overMap,
+    ];
+    const definitions = [10_000, 1_000_000].flatMap((records) =>
+      peerClients.map((clients) => {
+        const { row, overMap } = definitionRow(data, records, clients);
+        return cells(`a definition with ${integer(records)} records`, row, overMap);
       }),
     );
+    const others = Object.entries(subjects).flatMap(([label, subject]) =>
+      peerClients.map((clients) => cells(label, findRow(data.rows, { subject, clients }), '')),
+    );
+    return [...definitions, ...others];
+  },
+  readme: {
+    'Commands by 64 callers in a member, on a state machine of 1,000,000 records': (/** @type {Peers} */ data) => {
+      const { row, overMap } = definitionRow(data, 1_000_000, 64);
+      return [
+        `${twoDigits(row.median.operationsPerSecond)}/s`,
+        `${overMap} times the rate of our map, and ${rateOver(row, tunedHashicorp)} times that of tuned hashicorp/raft`,
+      ];
+    },
   },
 };
 
@@ -234,6 +261,9 @@ const jobs = {
       'BullMQ, Redis at its defaults, which can lose jobs': 'BullMQ, Redis at its defaults (not durable)',
       'BullMQ, Redis with `appendfsync always`': durableBullMq,
       'pg-boss': 'pg-boss, PostgreSQL',
+      'a command that pushes a job, one member': 'a command and its job, one member',
+      'the same, three members': 'a command and its job, three members',
+      'a transaction that sends a job with pg-boss': 'a transaction and its job, PostgreSQL',
     };
     return Object.entries(subjects).map(([label, subject]) => {
       const loads = [1, 64].map((clients) => find(rows, { subject, clients }));
@@ -261,7 +291,7 @@ const interfaces = {
   options: { rounds: '4', seconds: '2' },
   head: '| operation | CPU µs | beside | its CPU µs | × CPU | × time |\n|---|--:|---|--:|--:|--:|',
   rows: (/** @type {{ results: import('../suites/interfaces.mjs').Measured[] }} */ { results }) =>
-    results.map(({ label, beside, floor, builds: [own = floor] }) => [
+    results.map(({ label, beside, floor, builds: [own] }) => [
       label,
       twoDigits(own.cpuMicros),
       beside,

@@ -15,6 +15,7 @@ import { loaderOf } from '../../compat/checkout.mjs';
  * @property {boolean} reads whether the operation is a read
  * @property {string} url of the server that the setup uses, if it has one
  *
+ * @typedef {Pick<Plan, 'root' | 'folder' | 'memberPort'>} MemberPlan
  * @typedef {(client: number) => Promise<unknown>} Operation
  * @typedef {(plan: Plan) => Promise<Operation | void>} Setup without an operation, it serves HTTP on its port
  */
@@ -48,15 +49,39 @@ export async function loneNode({ root, folder }, options) {
   return node;
 }
 
-/** A cluster of one member of `joinCluster`. @param {Pick<Plan, 'root' | 'folder' | 'memberPort'>} plan @param {number} [adminPort] */
-export async function loneMember({ root, folder, memberPort }, adminPort) {
-  const { joinCluster } = await loaderOf(root)('node/index');
-  const config = { observability: { logging: { level: /** @type {const} */ ('error') } } };
-  const peers = [`a=127.0.0.1:${memberPort}`];
-  return joinCluster({ id: 'a', peers, dir: folder, config, ...(adminPort && { adminPort }) });
+/** The options of `joinCluster` for a cluster of one. @param {MemberPlan} plan @param {number} [adminPort] */
+export const loneOptions = ({ folder, memberPort }, adminPort) => ({
+  id: 'a',
+  peers: [`a=127.0.0.1:${memberPort}`],
+  dir: folder,
+  config: { observability: { logging: { level: /** @type {const} */ ('error') } } },
+  ...(adminPort && { adminPort }),
+});
+
+/** @param {MemberPlan} plan @param {number} [adminPort] */
+export async function loneMember(plan, adminPort) {
+  const { joinCluster } = await loaderOf(plan.root)('node/index');
+  return joinCluster(loneOptions(plan, adminPort));
 }
 
 /** @param {Plan} plan @param {import('node:http').RequestListener} listener */
 export async function listen({ port }, listener) {
   await once(createServer({ keepAliveTimeout: 60_000 }, listener).listen(port, '127.0.0.1'), 'listening');
+}
+
+/**
+ * An operation that sends a text of 256 bytes, and ends when `receive` gets that text.
+ * @param {(text: string) => Promise<unknown>} send
+ * @returns {{ operation: Operation, receive(text: unknown): void }}
+ */
+export function deliveries(send) {
+  /** By text, which names the client. @type {Map<unknown, (value?: unknown) => void>} */
+  const waiting = new Map();
+  return {
+    operation(client) {
+      const text = String(client).padEnd(256);
+      return Promise.all([new Promise((resolve) => waiting.set(text, resolve)), send(text)]);
+    },
+    receive: (text) => waiting.get(text)?.(),
+  };
 }

@@ -3,12 +3,13 @@ import { readFileSync } from 'node:fs';
 import { serve } from '../../processes/serve.mjs';
 import { instruments } from '../lib/instruments.mjs';
 import { runLoad } from '../lib/load.mjs';
+import { definitions } from './definitions.mjs';
 import { http } from './http.mjs';
 import { machines } from './machines.mjs';
 import { starts } from './starts.mjs';
 import { stores } from './stores.mjs';
 
-const setups = { ...machines, ...http, ...stores, ...starts };
+const setups = { ...machines, ...definitions, ...http, ...stores, ...starts };
 
 /** @type {import('./parts.mjs').Operation} */
 let operation;

@@ -5,6 +5,7 @@ import { etcd, on, overHttp, redis, service, setup, uncounted, withoutClients } 
 
 /**
  * @typedef {import('./sides.mjs').Side} Side
+ * @typedef {[folder: string, name: string]} Feature a package, and a public name in its build
  * @typedef {object} Row
  * @property {string} id for `--rows`
  * @property {string} label
@@ -15,6 +16,7 @@ import { etcd, on, overHttp, redis, service, setup, uncounted, withoutClients } 
  * @property {boolean} [isLarge]
  * @property {import('../lib/measure.mjs').Operation} [operation] default `put`
  * @property {number} [longer] multiplies the window, so that it has several of the row's rarest steps
+ * @property {Feature} [needs] another checkout without it is left out of the row
  */
 
 /** @typedef {Pick<Row, 'id' | 'label' | 'operation' | 'isLarge' | 'clients'>} Variant */
@@ -52,6 +54,9 @@ const toApplication = (name) =>
     overHttp(name, (place) => (place.reads ? { method: 'GET', path: '/orders' } : post('/orders', payloadOf(place)))),
   );
 
+/** @type {Feature} */
+const effects = ['state-machine', 'CommandTransaction'];
+
 const page = () => ({ method: 'GET', path: '/' });
 const login = { method: 'POST', path: '/login' };
 const start = { clients: 1, longer: 2 };
@@ -78,6 +83,30 @@ export const rows = [
     },
     [among(10), among(16_000, 3), among(100_000, 8)],
   ),
+  {
+    id: 'timer',
+    label: "A command that sets a timer, and the timer's command",
+    ours: setup('timers'),
+    beside: ['one command', setup('revision')],
+    records: 10_000,
+    needs: effects,
+  },
+  {
+    id: 'event',
+    label: 'A command with an event, until a watcher has it',
+    ours: on(setup('memberWithRecords'), setup('events')),
+    beside: ['a stream of Redis', on(redis, setup('redisEvents'))],
+    records: 10_000,
+    needs: effects,
+  },
+  {
+    id: 'machine',
+    label: "A definition's command through `@raft/client`",
+    ours: on(setup('memberWithRecords'), setup('machineClient')),
+    beside: ["the map's write", on(setup('member'), setup('recordsClient'))],
+    records: 10_000,
+    needs: ['client', 'UntypedMachine'],
+  },
   ...each(
     {
       id: 'map',
@@ -86,6 +115,17 @@ export const rows = [
       beside: ['a `Map` on a `RaftNode`', setup('texts')],
     },
     [read, write, largeRead, largeWrite],
+  ),
+  ...each(
+    {
+      id: 'history',
+      label: 'The map with the history of its backups',
+      ours: setup('mapWithHistory'),
+      beside: ['the map without', setup('map')],
+      needs: ['config', 'history_size'],
+      longer: 2,
+    },
+    [write, largeWrite],
   ),
   ...each(
     {

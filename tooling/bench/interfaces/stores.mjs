@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { adapters as queues } from '../jobs/adapters.mjs';
 import { loadLibrary } from '../lib/libraries.mjs';
-import { listen, loneMember, payloadOf } from './parts.mjs';
+import { deliveries, listen, loneMember, loneOptions, payloadOf } from './parts.mjs';
 
 /** @typedef {import('./parts.mjs').Plan} Plan */
 
@@ -14,7 +14,7 @@ const day = 86_400_000;
 const librariesOf = ({ root }) => createRequire(join(root, 'packages/adapters/package.json'));
 
 /** @param {Plan} plan */
-const redisAt = async ({ url }) => (await loadLibrary('redis')).createClient({ url }).connect();
+export const redisAt = async ({ url }) => (await loadLibrary('redis')).createClient({ url }).connect();
 
 /**
  * @param {Plan} plan
@@ -59,18 +59,21 @@ function limitOn(plan, store) {
 
 /** An operation pushes a job, and ends when its handler runs. @param {import('../jobs/adapters.mjs').Adapter} jobs */
 async function jobsOn(jobs) {
-  /** By client. @type {Map<string, (value?: unknown) => void>} */
-  const waiting = new Map();
-  await jobs.work(({ text }) => waiting.get(text)?.(), 32);
-  return (/** @type {number} */ client) => {
-    const text = String(client).padEnd(256);
-    return Promise.all([new Promise((resolve) => waiting.set(text, resolve)), jobs.push({ sentAt: 0, text })]);
-  };
+  const { operation, receive } = deliveries((text) => jobs.push({ sentAt: 0, text }));
+  await jobs.work(({ text }) => receive(text), 32);
+  return operation;
 }
 
 /** @satisfies {Record<string, import('./parts.mjs').Setup>} */
 export const stores = {
   map: async (plan) => callsOf(plan, (await loneMember(plan)).kv),
+
+  async mapWithHistory(plan) {
+    const { joinCluster } = await loaderOf(plan.root)('node/index');
+    const options = loneOptions(plan);
+    const config = { ...options.config, backup: { directory: `${plan.folder}-backups` } };
+    return callsOf(plan, (await joinCluster({ ...options, config })).kv);
+  },
 
   /** A member for callers in other processes. */
   member: async (plan) => void (await loneMember(plan, plan.port)),

@@ -8,6 +8,7 @@ import { root } from '../../scripts/lib/workspace.mjs';
 export const versions = {
   bullmq: '6.9.14',
   ioredis: '6.2.0',
+  pg: '8.23.1',
   'pg-boss': '12.45.0',
   redis: '6.4.0',
   'connect-redis': '11.0.0',

@@ -7,10 +7,7 @@ import { startHashicorp } from '../subjects/hashicorp.mjs';
 import { startRecords } from './subjects.mjs';
 import { takeTurnsWithSnapshots } from './turns.mjs';
 
-/**
- * @typedef {import('./turns.mjs').Figures & { records: number, clients: number, overMap: number, overHashicorp: number }} RecordRow
- *   The ratios are of rates, and `overMap` is to the map of the same build.
- */
+/** @typedef {import('./turns.mjs').RecordRow} RecordRow */
 
 /** A lone caller would need half a minute for the usual warm-up, so many callers do most of it. */
 const warmUps = { first: { operations: 20_000, ms: 10_000 }, each: { operations: 10_000, ms: 2_000 } };
@@ -43,10 +40,9 @@ export async function compareRecords(context, records, counts) {
     /** @type {RecordRow[]} */
     const rows = [];
     for (const clients of counts) {
-      log(`${whole(records)} records, ${clients} clients`);
+      log(`${whole(records)} records, ${whole(clients)} clients`);
       if (!quick) await prepare(subjects, pointOf(clients), windowMs, rounds, warmUps.each);
-      const figures = await takeTurnsWithSnapshots(subjects, pointOf(clients), context);
-      rows.push(...figures.map((own, i) => ({ ...own, ...ratiosOf(figures, i), records, clients })));
+      rows.push(...(await takeTurnsWithSnapshots(subjects, pointOf(clients), context)));
     }
     return { rows, tables: await diagnose(ours, counts.map(pointOf), context) };
   } finally {
@@ -54,12 +50,8 @@ export async function compareRecords(context, records, counts) {
   }
 }
 
-/** @param {import('./turns.mjs').Figures[]} figures the map and the definition of each build, then hashicorp/raft @param {number} i */
-function ratiosOf(figures, i) {
-  const over = (/** @type {number} */ other) =>
-    Number(figures[i]?.operationsPerSecond) / Number(figures.at(other)?.operationsPerSecond);
-  return { overMap: over(i === figures.length - 1 ? 0 : i - (i % 2)), overHashicorp: over(-1) };
-}
+/** @param {RecordRow} row @param {string} other a subject */
+const rateOver = ({ against }, other) => against[other]?.operationsPerSecond.toFixed(2) ?? '';
 
 /** @param {RecordRow[]} rows @returns {import('../report/table.mjs').Table} */
 export function recordTable(rows) {
@@ -67,17 +59,20 @@ export function recordTable(rows) {
   const columns = [
     ['subject', ({ subject }) => subject],
     ['clients', ({ clients }) => whole(clients)],
-    ['ops/s', ({ operationsPerSecond }) => whole(operationsPerSecond)],
-    ['× map', ({ overMap }) => overMap.toFixed(2)],
-    ['× hashicorp', ({ overHashicorp }) => overHashicorp.toFixed(2)],
-    ['p50 ms', ({ p50Micros }) => milliseconds(p50Micros)],
-    ['p99 ms', ({ p99Micros }) => milliseconds(p99Micros)],
+    ['ops/s', ({ median }) => whole(median.operationsPerSecond)],
+    [
+      '× map',
+      (row) => (row.subject.startsWith('definition') ? rateOver(row, row.subject.replace('definition', 'map')) : ''),
+    ],
+    ['× hashicorp', (row) => rateOver(row, 'hashicorp/raft, tuned')],
+    ['p50 ms', ({ median }) => milliseconds(median.p50Micros)],
+    ['p99 ms', ({ median }) => milliseconds(median.p99Micros)],
     ['worst p99.9 ms', ({ worstP999Micros }) => milliseconds(worstP999Micros)],
-    ['CPU µs/op', ({ cpuMicrosPerOperation }) => short(cpuMicrosPerOperation)],
-    ['leader MiB', ({ firstResidentBytes }) => mebibytes(firstResidentBytes)],
+    ['CPU µs/op', ({ median }) => short(median.cpuMicrosPerOperation)],
+    ['leader MiB', ({ median }) => mebibytes(median.firstResidentBytes)],
     ['ops', ({ operations }) => whole(operations)],
     ['snapshots', ({ snapshots }) => whole(snapshots)],
-    ['failed', ({ failures }) => whole(failures)],
+    ['failed', ({ median }) => whole(median.failures)],
   ];
   return {
     title: 'Records in a definition and in the map of the same build. Rates and CPU times are means over all windows',

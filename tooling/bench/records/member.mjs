@@ -25,7 +25,7 @@ async function join() {
     return cluster;
   }
   const cluster = await joinCluster({ ...joinOptionsOf(plan), machines: { registry: await definitionOf(plan.root) } });
-  store = inDefinition(cluster);
+  store = inDefinition(cluster.machines.registry);
   return cluster;
 }
 

@@ -10,23 +10,26 @@ import { settled } from '../subjects/cluster.mjs';
  * @typedef {import('../lib/measure.mjs').Subject & { snapshots?: Snapshots }} RecordSubject
  */
 
-/**
- * Three members that hold the records, with callers in the leader's process.
- * @param {string} name
- * @param {import('./member.mjs').Settings & { folder: string, bytes: number }} plan
- * @returns {Promise<RecordSubject>}
- */
-export async function startRecords(name, { folder, bytes, ...settings }) {
+/** @typedef {import('./member.mjs').Settings & { folder: string, bytes: number, size?: number }} Plan */
+
+/** A cluster that holds the records. @param {Plan} plan */
+export async function startFilled({ folder, bytes, size = 3, ...settings }) {
   /** @type {Cluster<import('./member.mjs').MemberMethods>} */
-  const cluster = await Cluster.start(new URL('member.mjs', import.meta.url), { folder, settings });
-  const workers = cluster.ids.map((id) => cluster.member(id));
-  let leader = cluster.member(await cluster.leader());
+  const cluster = await Cluster.start(new URL('member.mjs', import.meta.url), { folder, settings, size });
   try {
-    await leader.call('fill', bytes);
+    await cluster.member(await cluster.leader()).call('fill', bytes);
+    return cluster;
   } catch (error) {
     await cluster.stop();
     throw error;
   }
+}
+
+/** With callers in the leader's process. @param {string} name @param {Plan} plan @returns {Promise<RecordSubject>} */
+export async function startRecords(name, plan) {
+  const cluster = await startFilled(plan);
+  const workers = cluster.ids.map((id) => cluster.member(id));
+  let leader = cluster.member(await cluster.leader());
   return {
     name,
     get members() {

@@ -1,12 +1,13 @@
 /** Alternating windows whose means include the snapshots. */
+import { rowOf } from '../lib/compare.mjs';
 import { measure } from '../lib/measure.mjs';
-import { meansOf, median } from '../lib/statistics.mjs';
+import { meansOf } from '../lib/statistics.mjs';
 
 /**
  * @typedef {import('./subjects.mjs').RecordSubject} RecordSubject
  * @typedef {import('../lib/measure.mjs').Point} Point
  * @typedef {{ subject: RecordSubject, samples: import('../lib/measure.mjs').Sample[], snapshots: number }} Tally
- * @typedef {ReturnType<typeof figuresOf>} Figures
+ * @typedef {import('../lib/compare.mjs').Row & { operations: number, snapshots: number, worstP999Micros: number }} RecordRow
  */
 
 /** Fewer callers would need many minutes to fill the log from one snapshot to the next. */
@@ -31,7 +32,7 @@ export async function takeTurnsWithSnapshots(subjects, point, { rounds, windowMs
     const due = round < rounds ? tallies : tallies.filter(awaitsSnapshot);
     for (const tally of round % 2 === 0 ? due : due.toReversed()) await addWindow(tally, point, windowMs);
   }
-  return tallies.map(figuresOf);
+  return tallies.map((tally) => meanRowOf(tally, point, tallies));
 }
 
 /** The load goes on while a member takes a snapshot, which would otherwise slow the next subject. @param {Tally} tally @param {Point} point @param {number} windowMs */
@@ -46,19 +47,24 @@ async function addWindow(tally, point, windowMs) {
   tally.snapshots += (after?.completed ?? 0) - (before?.completed ?? 0);
 }
 
-/** @param {Tally} tally */
-function figuresOf({ subject, samples, snapshots }) {
-  const { operations, failures, micros, cpuMicros } = meansOf(samples);
+/**
+ * Its rate, its CPU time and the ratios of its rate are means. The rest are medians.
+ * @param {Tally} tally @param {Point} point @param {Tally[]} tallies
+ * @returns {RecordRow}
+ */
+function meanRowOf({ subject, samples, snapshots }, point, tallies) {
+  const { operations, micros, cpuMicros } = meansOf(samples);
+  const row = rowOf(subject, point, new Map([[subject, samples]]));
+  const ratios = tallies.map((other) => [
+    other.subject.name,
+    { operationsPerSecond: meansOf(other.samples).micros / micros },
+  ]);
   return {
-    subject: subject.name,
+    ...row,
+    median: { ...row.median, operationsPerSecond: 1e6 / micros, cpuMicrosPerOperation: cpuMicros },
+    against: Object.fromEntries(ratios),
     operations,
-    failures,
     snapshots,
-    operationsPerSecond: 1e6 / micros,
-    cpuMicrosPerOperation: cpuMicros,
-    p50Micros: median(samples.map(({ p50Micros }) => p50Micros)),
-    p99Micros: median(samples.map(({ p99Micros }) => p99Micros)),
     worstP999Micros: Math.max(...samples.map(({ p999Micros }) => p999Micros)),
-    firstResidentBytes: median(samples.map(({ firstResidentBytes }) => firstResidentBytes)),
   };
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { rows } from '../interfaces/rows.mjs';
 import { takeTurns } from '../lib/compare.mjs';
@@ -15,7 +15,8 @@ export const about =
  * @typedef {import('../run.mjs').Context} Context
  * @typedef {import('../lib/measure.mjs').Subject} Subject
  * @typedef {{ cpuMicros: number, micros: number }} Cost of one operation: CPU time, and time on the clock
- * @typedef {{ id: string, label: string, beside: string, floor: Cost, builds: Cost[] }} Measured `builds` by checkout
+ * @typedef {{ id: string, label: string, beside: string, floor: Cost, builds: [Cost, ...(Cost | null)[]] }} Measured
+ *   `builds` by checkout, with null for one that lacks the feature
  */
 
 /** The suite has many rows, so its windows are a fraction of `--seconds`. */
@@ -46,6 +47,14 @@ function chosen(names) {
   return rows.filter((row) => names?.some((name) => matches(name, row)) ?? true);
 }
 
+/** A version cannot tell, because a build has that of the last release. @param {string} root @param {import('../interfaces/rows.mjs').Feature} [feature] */
+function hasFeature(root, feature) {
+  if (feature === undefined) return true;
+  const [folder, name] = feature;
+  const cwd = join(root, 'packages', folder, 'dist');
+  return globSync('**/*.d.ts', { cwd }).some((file) => readFileSync(join(cwd, file), 'utf8').includes(name));
+}
+
 /**
  * @param {import('../interfaces/rows.mjs').Row} row
  * @param {Context} context
@@ -54,7 +63,8 @@ function chosen(names) {
  */
 async function measureRow(row, context, profiles) {
   const { id, label, ours, beside, operation = 'put', records = 0, isLarge = false, clients = 32, longer = 1 } = row;
-  const { checkouts, rounds, quick } = context;
+  const { rounds, quick } = context;
+  const checkouts = context.checkouts.filter(({ root }, i) => i === 0 || hasFeature(root, row.needs));
   const point = { operation, clients: context.clients?.[0] ?? clients, bytes: isLarge ? 46_000 : 256 };
   const windowMs = context.windowMs * windowShare * longer;
   const folder = mkdtempSync(join(context.folder, `${id}-`));
@@ -78,12 +88,19 @@ async function measureRow(row, context, profiles) {
     const isCold = clients === 1;
     if (!quick && !isCold) await prepare(subjects, point, windowMs, rounds, warmUp);
     const samples = await takeTurns(subjects, point, { rounds, windowMs, quick: true, hasLeadIn: !isCold });
-    const [floor, ...builds] = [...samples].map(([{ name }, own]) => costOf(name, own));
+    const [floor, ...costs] = [...samples].map(([{ name }, own]) => costOf(name, own));
+    const builds = context.checkouts.map((checkout) => costs[checkouts.indexOf(checkout)] ?? null);
     if (context.profiles !== undefined) {
       const options = { folder: context.profiles, windowMs: context.windowMs, quick: true };
       for (const subject of subjects.slice(1)) profiles.push(...(await profile(subject, point, options)));
     }
-    return { id, label, beside: beside[0], floor: /** @type {Cost} */ (floor), builds };
+    return {
+      id,
+      label,
+      beside: beside[0],
+      floor: /** @type {Cost} */ (floor),
+      builds: /** @type {Measured['builds']} */ (builds),
+    };
   } finally {
     for (const stop of stops) await stop();
     rmSync(folder, { recursive: true, force: true });
@@ -104,14 +121,16 @@ function tableOf(results, { checkouts }) {
     title:
       'Means for one operation. × is the ratio to the floor or peer, and a gain is the ratio of CPU times to this build',
     head: ['row', 'CPU µs', 'beside', 'its CPU µs', '× CPU', '× time', ...others],
-    rows: results.map(({ id, beside, floor, builds: [own = floor, ...rest] }) => [
+    rows: results.map(({ id, beside, floor, builds: [own, ...rest] }) => [
       id,
       short(own.cpuMicros),
       beside,
       short(floor.cpuMicros),
       (own.cpuMicros / floor.cpuMicros).toFixed(2),
       (own.micros / floor.micros).toFixed(2),
-      ...rest.flatMap(({ cpuMicros }) => [short(cpuMicros), (cpuMicros / own.cpuMicros).toFixed(2)]),
+      ...rest.flatMap((cost) =>
+        cost ? [short(cost.cpuMicros), (cost.cpuMicros / own.cpuMicros).toFixed(2)] : ['–', '–'],
+      ),
     ]),
   };
 }

@@ -1,59 +1,85 @@
 import { join } from 'node:path';
 import { Cluster } from '../../processes/cluster.mjs';
 import { Worker } from '../../processes/worker.mjs';
+import { root } from '../../scripts/lib/workspace.mjs';
 import { startService } from '../../services/index.mjs';
+import { state } from '../jobs/adapters.mjs';
 import { installLibraries, versions } from '../lib/libraries.mjs';
 import { short, whole } from '../lib/numbers.mjs';
 import { median } from '../lib/statistics.mjs';
+import { startFilled } from '../records/subjects.mjs';
 import { durable, startRedis } from '../subjects/redis.mjs';
 
 /** For the list of suites and the report. */
-export const about = `Jobs per second, and the delay from a push to its handler: one member and three through \`@raft/client\`, beside BullMQ ${versions.bullmq} on one Redis 7.0, at its defaults and with \`appendfsync always\`, and pg-boss ${versions['pg-boss']} on one PostgreSQL 15, whose data is in the temporary folder. Each has its producers and its worker in one further process.`;
+export const about = `Jobs per second, and the delay from a push to its handler: one member and three through \`@raft/client\`, beside BullMQ ${versions.bullmq} on one Redis 7.0, at its defaults and with \`appendfsync always\`, and pg-boss ${versions['pg-boss']} on one PostgreSQL 15, whose data is in the temporary folder. Also a command that changes a record and pushes a job, beside such a transaction. Each has its producers and its worker in one further process.`;
 
 /**
- * @typedef {{ name: string, kind: keyof typeof import('../jobs/adapters.mjs').adapters, addresses: string[], stop(): Promise<unknown> }} Server
+ * @typedef {{ addresses: string[], stop(): Promise<unknown> }} Server
+ * @typedef {{ name: string, kind: keyof typeof import('../jobs/adapters.mjs').adapters, start(folder: string): Promise<Server> }} Plan
  * @typedef {{ name: string, clients: Worker<import('../jobs/clients.mjs').JobClientMethods> }} Subject
  */
 
-/** @param {string} folder @returns {AsyncGenerator<Server>} */
-async function* startServers(folder) {
-  // One member is what the single servers compare with. Three also survive the loss of one.
-  for (const [name, size] of Object.entries({ 'one member': 1, 'three members': 3 })) {
-    const member = new URL('../service/member.mjs', import.meta.url);
-    const cluster = await Cluster.start(member, { size, folder, settings: {} });
-    const addresses = cluster.places.map(({ adminPort }) => `127.0.0.1:${adminPort}`);
-    yield { name: `@raft, ${name}`, kind: 'raft', addresses, stop: () => cluster.stop() };
-  }
-  const redisSettings = {
-    'BullMQ, Redis at its defaults (not durable)': [],
-    'BullMQ, Redis with appendfsync always': durable,
-  };
-  for (const [name, settings] of Object.entries(redisSettings)) {
-    const redis = await startRedis(join(folder, `redis-${settings.length}`), settings);
-    yield { name, kind: 'bullmq', addresses: [redis.url], stop: () => redis.stop() };
-  }
-  // PostgreSQL's own default, which the server for tests lowers.
-  const postgres = await startService('postgres');
-  yield { name: 'pg-boss, PostgreSQL', kind: 'pgBoss', addresses: [postgres.url], stop: () => postgres.stop() };
+/** @param {Pick<Cluster<never>, 'places' | 'stop'>} cluster @returns {Server} */
+const serverOf = (cluster) => ({
+  addresses: cluster.places.map(({ adminPort }) => `127.0.0.1:${adminPort}`),
+  stop: () => cluster.stop(),
+});
+
+/** @param {{ url: string, stop(): Promise<unknown> }} service @returns {Server} */
+const single = (service) => ({ addresses: [service.url], stop: () => service.stop() });
+
+/** @param {number} size @returns {Plan['start']} */
+const members = (size) => async (folder) =>
+  serverOf(await Cluster.start(new URL('../service/member.mjs', import.meta.url), { size, folder, settings: {} }));
+
+/** @param {number} size @returns {Plan['start']} */
+const membersWithRecords = (size) => async (folder) =>
+  serverOf(await startFilled({ ...state, kind: 'definition', root, folder, size }));
+
+/** @param {string[]} settings @returns {Plan['start']} */
+const redis = (settings) => async (folder) =>
+  single(await startRedis(join(folder, `redis-${settings.length}`), settings));
+
+const postgres = async () => single(await startService('postgres'));
+
+/** One member is what the single servers compare with. Three also survive the loss of one. @type {Plan[]} */
+const plans = [
+  { name: '@raft, one member', kind: 'raft', start: members(1) },
+  { name: '@raft, three members', kind: 'raft', start: members(3) },
+  { name: 'BullMQ, Redis at its defaults (not durable)', kind: 'bullmq', start: redis([]) },
+  { name: 'BullMQ, Redis with appendfsync always', kind: 'bullmq', start: redis(durable) },
+  { name: 'pg-boss, PostgreSQL', kind: 'pgBoss', start: postgres },
+  { name: 'a command and its job, one member', kind: 'command', start: membersWithRecords(1) },
+  { name: 'a command and its job, three members', kind: 'command', start: membersWithRecords(3) },
+  { name: 'a transaction and its job, PostgreSQL', kind: 'transaction', start: postgres },
+];
+
+/** Many clients warm up the code soonest. */
+const warmUp = { clients: 64, bytes: 256, windowMs: 2_000 };
+
+/** @param {string[] | undefined} kinds */
+function chosen(kinds) {
+  const known = new Set(plans.map(({ kind }) => String(kind)));
+  const unknown = kinds?.find((kind) => !known.has(kind));
+  if (unknown !== undefined) throw new Error(`unknown row "${unknown}"; choose from: ${[...known].join(', ')}`);
+  return plans.filter(({ kind }) => kinds?.includes(kind) ?? true);
 }
 
 /**
- * The subjects take turns in each round, so that a change of the machine's speed affects all. The first round warms them up.
+ * The subjects take turns in each round, so that a change of the machine's speed affects all.
  * @param {Subject[]} subjects @param {import('../jobs/clients.mjs').JobLoad} load @param {import('../run.mjs').Context} context
  */
-async function compare(subjects, load, { rounds, quick, log }) {
+async function compare(subjects, load, { rounds, log }) {
   const samples = subjects.map((subject) => ({
     ...subject,
     rates: /** @type {Record<'jobs' | 'pushes' | 'handled', number>[]} */ ([]),
     delays: /** @type {number[]} */ ([]),
   }));
-  for (let round = quick ? 1 : 0; round <= rounds; round++) {
-    log(`${load.clients} clients, ${load.bytes} bytes: ${round === 0 ? 'warming up' : `round ${round} of ${rounds}`}`);
+  for (let round = 1; round <= rounds; round++) {
+    log(`${load.clients} clients, ${load.bytes} bytes: round ${round} of ${rounds}`);
     for (const { clients, rates, delays } of samples) {
-      const measured = { rate: await clients.call('rates', load), delays: await clients.call('delays', load) };
-      if (round === 0) continue;
-      rates.push(measured.rate);
-      delays.push(...measured.delays);
+      rates.push(await clients.call('rates', load));
+      delays.push(...(await clients.call('delays', load)));
     }
   }
   return samples.map(({ name, rates, delays }) => ({
@@ -72,19 +98,27 @@ async function compare(subjects, load, { rounds, quick, log }) {
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run(context) {
-  const { folder, clients: counts = [1, 64], bytes: sizes = [256], windowMs } = context;
+  const { folder, clients: counts = [1, 64], bytes: sizes = [256], quick, log } = context;
+  const wanted = chosen(context.rows);
+  // A subject's turn has a window for the rate, and one for the delay.
+  const windowMs = context.windowMs / 2;
   await installLibraries();
   /** @type {(() => Promise<unknown>)[]} */
   const stops = [];
   try {
     /** @type {Subject[]} */
     const subjects = [];
-    for await (const { name, kind, addresses, stop } of startServers(folder)) {
+    for (const { name, kind, start } of wanted) {
+      const { addresses, stop } = await start(folder);
       /** @type {Subject['clients']} */
       const clients = new Worker(`the clients of ${name}`, new URL('../jobs/clients.mjs', import.meta.url));
       stops.push(() => clients.kill().then(stop));
       await clients.call('start', kind, addresses);
       subjects.push({ name, clients });
+    }
+    if (!quick) {
+      log('warming up');
+      for (const { clients } of subjects) await clients.call('rates', warmUp);
     }
     const rows = [];
     for (const bytes of sizes) {
