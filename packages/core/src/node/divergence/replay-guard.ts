@@ -129,7 +129,7 @@ export class ReplayGuard {
   poll(isIdle: boolean): void {
     if (this.isHolding) return;
     try {
-      this.recorder?.tick(isIdle);
+      this.recorder?.record(isIdle);
     } catch (error) {
       this.parts.onFailure(RaftError.from(error, 'RAFT_STATE_MACHINE_FAILED'));
     }
@@ -157,6 +157,7 @@ export class ReplayGuard {
   diverged(): void {
     const { recorder } = this;
     this.recorder = null;
+    recorder?.forget();
     const { options, onFailure } = this.parts;
     const mark = (): Promise<void> =>
       options.storage.batch([removeReplayRecords(), setRecord(divergedKey, true)], { sync: true });

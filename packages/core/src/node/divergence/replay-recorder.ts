@@ -1,4 +1,4 @@
-import { type BatchOp, RaftError } from '@raft/base';
+import { type BatchOp, RaftError, type Timer } from '@raft/base';
 import { OutcomeList } from '../../disk/outcome-list.js';
 import { type PackedReplayRecord, removeReplayRecords, setReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';
@@ -13,11 +13,11 @@ import { type CallOutcome, hashedOutcome } from './own-calls.js';
 const quickDigestMs = 5;
 
 /**
- * From this many calls per millisecond on, records are `busyIntervalMs` apart. A write costs more than the time that is
- * charged for it, because the log's next sync must flush it too.
+ * A write costs about this much more than it takes, because the log's next sync must flush it too. So once the budget's
+ * reserve is spent, records are about `intervalMs` apart.
  */
-const busyCallsPerMs = 4;
-const busyIntervalMs = 10;
+const hiddenWriteMs = 0.4;
+const intervalMs = 10;
 
 /** The `type` of a class's command may be any text, so only this many are told apart. */
 const maxTypes = 256;
@@ -35,7 +35,7 @@ export interface ReplayRecorderParts {
 /**
  * Stores the replay records (outcomes and state digests) that `ReplayCheck` compares after a restart. Their writes are not
  * synced. The first command of each type after a snapshot is always hashed, and its caller waits for the write. For the
- * others, digests and writes each have a time budget, and a later batch or the next tick catches up.
+ * others, digests and writes each have a time budget, and a later batch, a timer or the next tick catches up.
  *
  * Invariant: after the first write, the storage always holds at least one record, because old records are removed only
  * in the batch that writes a new one.
@@ -54,10 +54,8 @@ export class ReplayRecorder {
   private writing: Promise<void> | null = null;
   private removedTo = 0;
   private digestMs = 0;
-  private tickedAt = Number.NEGATIVE_INFINITY;
-  private recordedAt = Number.NEGATIVE_INFINITY;
-  private callsSinceTick = 0;
-  private isBusy = false;
+  /** Set while outcomes wait for the budget. */
+  private timer: Timer | undefined;
   private readonly digestBudget: TimeBudget;
   private readonly writeBudget: TimeBudget;
 
@@ -74,21 +72,16 @@ export class ReplayRecorder {
     this.hasNewType ||= isNew;
     this.outcomes.add(index, isNew ? hashedOutcome(call) : call.outcome);
     this.term = term;
-    this.callsSinceTick++;
   }
 
   /**
-   * Records the collected outcomes now, unless a busy node has just done so, or such writes have used up their time
-   * budget. Call it after a batch of entries, before the state changes again. Returns a promise if callers must wait.
+   * Records the collected outcomes now, unless such writes have used up their time budget. Call it after a batch of
+   * entries, before the state changes again. Returns a promise if callers must wait.
    */
   recordSoon(): Promise<void> | undefined {
     if (this.outcomes.isEmpty) return undefined;
     const { clock, heartbeatIntervalMs } = this.parts.options;
-    const now = clock.now();
-    // A tick that finds an entry half applied can take no digest, so the next batch does.
-    const isEarly = this.isBusy && this.undigested === null && now - this.recordedAt < busyIntervalMs;
-    if (!this.hasNewType && (isEarly || !this.writeBudget.hasTime)) return undefined;
-    this.recordedAt = now;
+    if (!this.hasNewType && !this.mayWrite()) return this.recordLater();
     this.record(this.digestMs < quickDigestMs);
     if (!this.hasNewType) return undefined;
     this.hasNewType = false;
@@ -99,20 +92,27 @@ export class ReplayRecorder {
     });
   }
 
-  /** Records what has waited for the tick. See `record` for `mayDigest`. */
-  tick(mayDigest: boolean): void {
-    const now = this.parts.options.clock.now();
-    this.isBusy = this.callsSinceTick > busyCallsPerMs * (now - this.tickedAt);
-    this.tickedAt = now;
-    this.callsSinceTick = 0;
-    this.record(mayDigest);
+  private mayWrite(): boolean {
+    if (!this.writeBudget.hasTime) return false;
+    this.writeBudget.charge(hiddenWriteMs);
+    return true;
+  }
+
+  /** The last batch of a burst has no later one that records it. */
+  private recordLater(): undefined {
+    this.timer ??= this.parts.options.clock.setTimer(() => {
+      this.timer = undefined;
+      if (this.mayWrite()) this.record(false);
+      else this.recordLater();
+    }, intervalMs);
   }
 
   /**
    * Writes the collected outcomes as a replay record. `mayDigest` allows adding state digests: pass true only if the
    * state is exactly that after the last entry given to `add`.
    */
-  private record(mayDigest: boolean): void {
+  record(mayDigest: boolean): void {
+    this.cancelTimer();
     if (!this.outcomes.isEmpty) {
       this.undigested = { index: this.outcomes.lastIndex, term: this.term, ...this.outcomes.take() };
       this.waiting.set(this.undigested.index, this.undigested);
@@ -129,6 +129,7 @@ export class ReplayRecorder {
    * replayed.
    */
   forget(): void {
+    this.cancelTimer();
     this.outcomes.take();
     this.undigested = null;
     this.waiting.clear();
@@ -137,6 +138,11 @@ export class ReplayRecorder {
   /** Resolves when the records so far are written. */
   async written(): Promise<void> {
     while (this.writing !== null) await this.writing;
+  }
+
+  private cancelTimer(): void {
+    this.timer?.cancel();
+    this.timer = undefined;
   }
 
   private digests(): Readonly<Record<string, string>> {

@@ -84,11 +84,13 @@ describe('a class without a digest', () => {
     await using cluster = await running();
     const batch = vi.spyOn(cluster.storages.get('a'), 'batch');
     const records = () => batch.mock.calls.filter(([ops]) => ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)).length;
-    for (let ms = 0; ms < 150; ms++) {
+    for (let ms = 0; ms < 250; ms++) {
+      // A short burst is recorded batch by batch.
+      if (ms === 100) batch.mockClear();
       await cluster.one.applyMany(Array(10).fill({ add: 1 }));
       await after(1);
     }
-    expect(records()).toBeLessThan(50);
+    expect(records()).toBeLessThan(30);
     await cluster.one.apply({ add: 777 });
     await after(20);
     await cluster.one.stop({ graceful: false });
@@ -96,7 +98,7 @@ describe('a class without a digest', () => {
       apply: (entry) => (entry.command.add === 777 ? 0 : Counter.prototype.apply.call(changed, entry)),
     });
     await expect(cluster.totalWith(changed)).rejects.toThrow('now gives another result');
-    expect(await cluster.totalWith(new Counter())).toBe(3_277);
+    expect(await cluster.totalWith(new Counter())).toBe(4_277);
   });
 
   it('has records of all but the last 10 ms on a busy node', async () => {
@@ -112,6 +114,23 @@ describe('a class without a digest', () => {
       }
       expect(records()).toBeGreaterThan(before);
     }
+  });
+
+  it('writes few records for one caller, and the last one soon after its last command', async () => {
+    const timing = { heartbeatIntervalMs: 2_000, electionTimeoutMinMs: 10_000, electionTimeoutMaxMs: 20_000 };
+    await using cluster = await TestCluster.start(['a'], timing);
+    const node = cluster.node('a');
+    const batch = vi.spyOn(cluster.storages.get('a'), 'batch');
+    const records = () => batch.mock.calls.filter(([ops]) => ops.at(-1)?.key?.[0] === 'w'.charCodeAt(0)).length;
+    for (let i = 0; i < 20; i++) await node.apply({ add: 1 }).then(() => after(1));
+    expect(records()).toBeGreaterThanOrEqual(20);
+    for (let i = 0; i < 500; i++) await node.apply({ add: 1 }).then(() => after(1));
+    expect(records()).toBeLessThan(140);
+    await node.apply({ add: 1 });
+    await node.apply({ add: 1 });
+    const before = records();
+    await after(11);
+    expect(records()).toBe(before + 1);
   });
 
   it('replays a log without records, as 0.13.0 wrote it, and skips none of its commands', async () => {
