@@ -43,13 +43,17 @@ export function codecsOf(commands: Codec<unknown> = jsonCodec()): MachineCodecs 
   return { commands, values: remote.encodesAnyValue === true ? remote : jsonCodec() };
 }
 
+function base64Of(bytes: Uint8Array): string {
+  return (Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes)).toString('base64');
+}
+
 export function pack(value: unknown, codec: Codec<unknown>): Packed {
-  return value === undefined ? null : Buffer.from(encodeExactly(value, codec)).toString('base64');
+  return value === undefined ? null : base64Of(encodeExactly(value, codec));
 }
 
 /** A result is replicated state, so every release packs it to the same bytes, also one with a `Date` or `Buffer`. */
 export function packResult(result: unknown, codec: Codec<unknown>): Packed {
-  return result === undefined ? null : Buffer.from(codec.encode(result)).toString('base64');
+  return result === undefined ? null : base64Of(codec.encode(result));
 }
 
 export function unpack(data: Packed, codec: Codec<unknown>): unknown {

@@ -4,7 +4,7 @@
  * fails, or a query, has nothing to undo.
  */
 import { types } from 'node:util';
-import { type Access, access, type Entry } from '../values/containers.js';
+import { type Access, access, type Visit } from '../values/containers.js';
 import { type ContainerKind, isObject } from '../values/kinds.js';
 import type { Place } from './place.js';
 
@@ -102,10 +102,10 @@ export abstract class Draft<T extends object = object> {
   abstract set(key: unknown, value: unknown): void;
   /** The keys as the handler sees them. Those of an array come in any order. */
   abstract keys(): Iterable<unknown>;
-  /** All current entries. They hold drafts and stored objects, so they are not for the handler. */
-  abstract entries(): Iterable<Entry>;
+  /** Visits all current entries. They hold drafts and stored objects, so they are not for the handler. */
+  abstract forEachEntry(visit: Visit): void;
   /** Visits the entries that may differ from those of `base`. A stored object that is only their key is left out. */
-  abstract forEachTouched(visit: (key: unknown, value: unknown) => void): void;
+  abstract forEachTouched(visit: Visit): void;
 }
 
 /** What the proxy of an array needs. */

@@ -1,4 +1,4 @@
-import type { Entry } from '../values/containers.js';
+import type { Visit } from '../values/containers.js';
 import { isObject } from '../values/kinds.js';
 import { unsupported } from '../values/problem.js';
 import { Draft, viewOf } from './draft.js';
@@ -102,14 +102,14 @@ export class KeyedDraft extends Draft {
     return viewOf(this.keyViews.get(key));
   }
 
-  *entries(): Generator<Entry> {
+  forEachEntry(visit: Visit): void {
     for (const key of this.access.keys(this.base)) {
-      if (this.removed?.has(key) !== true) yield [this.keyViews?.get(key) ?? key, this.#peek(key)];
+      if (this.removed?.has(key) !== true) visit(this.keyViews?.get(key) ?? key, this.#peek(key));
     }
-    if (this.added !== undefined) yield* this.added;
+    this.added?.forEach((value, key) => void visit(key, value));
   }
 
-  forEachTouched(visit: (key: unknown, value: unknown) => void): void {
+  forEachTouched(visit: Visit): void {
     this.values?.forEach((value, key) => void visit(isObject(key) ? '…' : key, value));
     this.keyViews?.forEach((standIn) => void visit(standIn, undefined));
     this.added?.forEach((value, key) => void visit(key, value));

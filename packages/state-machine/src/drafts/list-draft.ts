@@ -1,4 +1,4 @@
-import { access, type Entry, holesIn } from '../values/containers.js';
+import { access, holesIn } from '../values/containers.js';
 import { isObject } from '../values/kinds.js';
 import { type ArrayDraft, Draft, viewOf } from './draft.js';
 
@@ -87,21 +87,23 @@ export class ListDraft extends Draft<unknown[]> implements ArrayDraft {
     return this.front.splice(start, count, ...items);
   }
 
-  *keys(): Generator<number> {
-    for (const [index] of this.entries()) yield index as number;
+  keys(): number[] {
+    const indexes: number[] = [];
+    this.forEachEntry((index) => indexes.push(index));
+    return indexes;
   }
 
-  *entries(): Generator<Entry> {
+  forEachEntry(visit: (index: number, value: unknown) => void): void {
     const { front, back, base, from, to, offset } = this;
-    for (const index of indexesOf(front)) yield [index, front[index]];
+    for (const index of indexesOf(front)) visit(index, front[index]);
     for (const at of indexesOf(base)) {
       const item = at >= from && at < to ? this.#peek(at) : hole;
-      if (item !== hole) yield [at + offset, item];
+      if (item !== hole) visit(at + offset, item);
     }
     for (const [at, item] of this.#values ?? []) {
-      if (at >= from && at < to && item !== hole && !(at in base)) yield [at + offset, item];
+      if (at >= from && at < to && item !== hole && !(at in base)) visit(at + offset, item);
     }
-    for (const index of indexesOf(back)) yield [index + to + offset, back[index]];
+    for (const index of indexesOf(back)) visit(index + to + offset, back[index]);
   }
 
   forEachTouched(visit: (index: number, value: unknown) => void): void {

@@ -6,7 +6,7 @@
  */
 import { crc32 } from 'node:zlib';
 import type { Change } from '../drafts/changes.js';
-import { access, entriesOf } from '../values/containers.js';
+import { access, forEachEntry } from '../values/containers.js';
 import { type ContainerKind, isObject, kindOf } from '../values/kinds.js';
 import { Sum } from './marks.js';
 
@@ -148,5 +148,8 @@ export function forgetSums(value: unknown): void {
   const kind = kindOf(value)!;
   if (kind === 'leaf') return;
   Sum.set(value, undefined);
-  for (const entry of entriesOf(value, kind)) entry.forEach(forgetSums);
+  forEachEntry(value, kind, (key, member) => {
+    forgetSums(key);
+    forgetSums(member);
+  });
 }

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import { type Draft, draftOf, type Scope } from '../drafts/draft.js';
-import { type Entry, entriesOf, holesIn } from './containers.js';
+import { forEachEntry, holesIn } from './containers.js';
 import { classOf, isObject, type Kind, kindOf, lossOf } from './kinds.js';
 import { protoKey, unsupported, useSupported } from './problem.js';
 
@@ -24,9 +24,13 @@ export interface CheckOptions {
  * the handler has touched, unless the draft now lies deeper than before, or in a second place.
  */
 export function checkValue(value: unknown, name: string, options: CheckOptions): void {
-  // Most payloads and results are such values.
-  if (value === undefined || typeof value === 'number' || typeof value === 'boolean') return;
-  new Check(name, options).visit(value, false);
+  if (!isSmall(value)) new Check(name, options).visit(value, false);
+}
+
+/** Whether a value can be stored, and adds nothing to the expansion. */
+function isSmall(value: unknown): boolean {
+  if (typeof value === 'string') return value.length < charactersPerUnit;
+  return typeof value === 'number' || typeof value === 'boolean' || value == null;
 }
 
 class Check {
@@ -65,7 +69,7 @@ class Check {
     if (draft === undefined) {
       this.#seen ??= new Set();
       this.#seen.add(value);
-      this.#visitEntries(this.#open(value, repeats), repeats);
+      this.#visitObject(value, repeats);
     } else {
       draft.checkedBy = this;
       this.#visitDraft(draft, wasAsDeep, repeats);
@@ -73,11 +77,9 @@ class Check {
     this.#ancestors.pop();
   }
 
-  #visitEntries(entries: Iterable<Entry>, isRepeat: boolean): void {
-    for (const [key, member] of entries) this.#visitEntry(key, member, isRepeat);
-  }
-
   #visitEntry(key: unknown, member: unknown, isRepeat: boolean): void {
+    // Most entries are like this, and cannot fail.
+    if (!isRepeat && this.#path.length <= maxDepth && isSmall(key) && isSmall(member)) return;
     if (typeof key === 'symbol') this.#fail(`has the key ${String(key)}`, 'use a string');
     this.#path.push(key);
     if (typeof key !== 'number') this.visit(key, isRepeat && isObject(key));
@@ -85,13 +87,12 @@ class Check {
     this.#path.pop();
   }
 
-  #open(value: object, isRepeat: boolean): Iterable<Entry> {
+  #visitObject(value: object, isRepeat: boolean): void {
     const kind = this.#kindOf(value, isRepeat);
     if (kind === 'object' && Object.hasOwn(value, '__proto__')) throw protoKey(this.#path);
     if (kind === 'array') this.#expand(holesIn(value as unknown[]));
-    if (kind !== 'leaf') return entriesOf(value, kind);
-    if (isRepeat && value instanceof Uint8Array) this.#expand(Math.floor(value.length / charactersPerUnit));
-    return [];
+    if (kind !== 'leaf') forEachEntry(value, kind, (key, member) => this.#visitEntry(key, member, isRepeat));
+    else if (isRepeat && value instanceof Uint8Array) this.#expand(Math.floor(value.length / charactersPerUnit));
   }
 
   #kindOf(value: object, isChecked: boolean): Kind {
@@ -114,7 +115,7 @@ class Check {
       return;
     }
     if (draft.kind === 'array') this.#expand(holesIn(draft.base as unknown[]));
-    this.#visitEntries(draft.entries(), isRepeat);
+    draft.forEachEntry((key, member) => this.#visitEntry(key, member, isRepeat));
   }
 
   #expand(units: number): void {

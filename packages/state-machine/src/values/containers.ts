@@ -1,7 +1,7 @@
 /** One interface to objects, arrays, maps and sets. An array's keys are numbers. A set's keys are its members, and have no values. */
 import { type ContainerKind, indexOf } from './kinds.js';
 
-export type Entry = readonly [key: unknown, value: unknown];
+export type Visit = (key: unknown, value: unknown) => void;
 
 export interface Access<T = object> {
   has(container: T, key: unknown): boolean;
@@ -57,9 +57,11 @@ const set: Access<Set<unknown>> = {
 
 export const access: Readonly<Record<ContainerKind, Access>> = { object, array, map, set };
 
-export function* entriesOf(container: object, kind: ContainerKind): Generator<Entry> {
-  const { keys, get } = access[kind];
-  for (const key of keys(container)) yield [key, get(container, key)];
+/** Every command runs this for each of its objects, and a generator would take several times as long. */
+export function forEachEntry(container: object, kind: ContainerKind, visit: Visit): void {
+  if (kind === 'object') for (const name of Object.keys(container)) visit(name, container[name as never]);
+  else if (kind === 'map') for (const [key, value] of container as Map<unknown, unknown>) visit(key, value);
+  else for (const key of access[kind].keys(container)) visit(key, kind === 'set' ? undefined : container[key as never]);
 }
 
 export function holesIn(list: readonly unknown[]): number {

@@ -1,6 +1,6 @@
 import { draftOf, type Scope } from '../drafts/draft.js';
 import { checkValue } from './check.js';
-import { access, entriesOf } from './containers.js';
+import { access, forEachEntry } from './containers.js';
 import { type ContainerKind, copyLeaf, isObject, kindOf, type Leaf } from './kinds.js';
 
 /** A new container with the current entries of `value`, which may be a draft, after `convert`. */
@@ -11,9 +11,10 @@ export function mapContainer(
 ): object {
   const { empty, set } = access[kind];
   const made = empty(value);
-  for (const [key, member] of draftOf(value)?.entries() ?? entriesOf(value, kind)) {
-    set(made, convert(key, key), convert(member, key));
-  }
+  const add = (key: unknown, member: unknown): void => set(made, convert(key, key), convert(member, key));
+  const draft = draftOf(value);
+  if (draft === undefined) forEachEntry(value, kind, add);
+  else draft.forEachEntry(add);
   return made;
 }
 

@@ -60,8 +60,8 @@ export function indexOf(name: string | symbol): number | undefined {
 /** Says what a snapshot would not keep of this object itself, apart from its members. */
 export function lossOf(value: object, kind: Kind): string | undefined {
   if (kind === 'leaf') return lossOfLeaf(value as Leaf);
-  for (const name of Reflect.ownKeys(value)) {
-    if (typeof name === 'symbol') return `has the key ${String(name)}`;
+  // `Reflect.ownKeys` takes four times as long as these two lists.
+  for (const name of Object.getOwnPropertyNames(value)) {
     if (kind === 'array' && name === 'length') continue;
     if (kind !== 'object' && (kind !== 'array' || indexOf(name) === undefined)) {
       if (kind === 'array' && isDetailOfMatch(value, name)) continue;
@@ -71,7 +71,8 @@ export function lossOf(value: object, kind: Kind): string | undefined {
     if (!('value' in descriptor)) return `has a getter or setter for '${name}'`;
     if (!descriptor.enumerable) return `has the non-enumerable property '${name}'`;
   }
-  return undefined;
+  const [symbol] = Object.getOwnPropertySymbols(value);
+  return symbol && `has the key ${String(symbol)}`;
 }
 
 function lossOfLeaf(leaf: Leaf): string | undefined {
