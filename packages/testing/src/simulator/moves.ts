@@ -62,7 +62,9 @@ export function attendMoves(world: World, update: (moved: Host) => void): void {
 
 /** Gives the host the present addresses of all members for its next start. A `join` list always has them. */
 export function listAll(host: Host): void {
-  if (host.harm !== null) return;
+  // An old copy of its data needs them too. An empty node would try to bootstrap a cluster of them.
+  const hasData = host.isUp && inspect(host.run!.node)!.replica.log.configuration.members.length > 0;
+  if (host.harm !== null && !hasData) return;
   const members = committedMembers(host.world);
   host.listed = host.joins ? null : [...new Set([host, ...members])].map(({ address }) => address);
 }
