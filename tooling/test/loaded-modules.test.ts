@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { outputOf } from '../processes/command.mjs';
 import { freePorts } from '../processes/ports.mjs';
+import { newFolder } from '../vitest/folders.ts';
 
 let loaded: Record<string, string[]>;
 
@@ -37,11 +38,29 @@ test('a member without a configuration file, a log line or an admin API loads on
   expect(others).toEqual([]);
 });
 
-async function loadedByCommand(...args: string[]): Promise<string[]> {
+/** The files that the main thread of a program loads. */
+async function loadedBy(program: string, ...args: string[]): Promise<string[]> {
   const lister = new URL('fixtures/list-modules.mjs', import.meta.url).href;
-  const cli = fileURLToPath(new URL('../../packages/cli/dist/cli.js', import.meta.url));
-  return JSON.parse((await outputOf(process.execPath, ['--import', lister, cli, ...args])).split('\n').at(-1));
+  const file = fileURLToPath(new URL(program, import.meta.url));
+  return JSON.parse((await outputOf(process.execPath, ['--import', lister, file, ...args])).split('\n').at(-1));
 }
+
+const loadedByCommand = (...args: string[]) => loadedBy('../../packages/cli/dist/cli.js', ...args);
+
+test.each([
+  ['map', []],
+  ['class', []],
+  ['definition', ['state-machine']],
+])("the application's thread loads no engine for a member with a %s", { timeout: 60_000 }, async (kind, more) => {
+  const files = await loadedBy('fixtures/joined-modules.mjs', newFolder(), kind);
+  expect(namesIn(files, ownPackageOf)).toEqual(['base', 'client', 'coordination', 'kv', 'node', ...more, 'wire']);
+  expect(namesIn(files, libraryOf)).toEqual(['devalue']);
+  expect(
+    files.filter((file) => file.endsWith('/kv/dist/index.js')),
+    "the map's state machine",
+  ).toEqual([]);
+  expect(files.length).toBeLessThan(60);
+});
 
 test('`raft --version` loads a few files, and no other package', async () => {
   const files = await loadedByCommand('--version');

@@ -5,7 +5,8 @@ import { clientClock, detached } from '@raft/base/internal';
 import type { RemoteNode } from '@raft/client';
 import { clusterAsker, type UntypedMachine } from '@raft/client/internal';
 import type { StopOptions } from '@raft/core';
-import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
+import type { JsonFields, JsonValue, KvClient, KvNode } from '@raft/kv';
+import { KvClient as MapClient } from '@raft/kv/internal';
 import { untilLoaded } from './host/loading.js';
 import { Membership } from './host/membership.js';
 import { rejectInMemberThread } from './host/placement.js';
@@ -133,7 +134,7 @@ async function handleOf(
       {
         ...joined,
         ...(options.machines && { machines: machineClients({ ...node, watch: membership.watch }, loaded, ask) }),
-        kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode, { clock: clientClock }),
+        kv: new MapClient({ ...node, commandHooks: client.commandHooks } as KvNode, { clock: clientClock }),
       },
       service,
     );

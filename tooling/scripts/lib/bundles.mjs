@@ -9,6 +9,14 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { isEmbeddedLibrary } from './embedded.mjs';
 import { filesIn } from './files.mjs';
 
+/** Modules that are found by their path, and not through `exports`. @type {Record<string, string[]>} */
+const otherEntries = {
+  // `npm run pin` reads the routes from the build of a release.
+  '@raft/admin-http': ['routes/index'],
+  // The member's thread, and what the simulator and `npm run pin` use.
+  '@raft/node': ['thread/raft-thread', 'machines/client', 'machines/map-with-machines', 'machines/source'],
+};
+
 /** @param {string} path of a package */
 export const isBundled = (path) => readFileSync(join(path, 'tsconfig.json'), 'utf8').includes('/bundled.json');
 
@@ -19,8 +27,7 @@ export async function bundle(path, manifest) {
   const entries = Object.values(manifest.publishConfig.exports).flatMap((target) =>
     typeof target === 'string' ? [] : target.default.slice('./dist/'.length, -'.js'.length),
   );
-  // `npm run pin` reads the routes from the build of a release.
-  if (manifest.name === '@raft/admin-http') entries.push('routes/index');
+  entries.push(...(otherEntries[manifest.name] ?? []));
   const { output } = await build({
     cwd: path,
     input: Object.fromEntries(entries.map((entry) => [entry, `src/${entry}.ts`])),

@@ -1,12 +1,12 @@
 import { type DiskSpace, type Logger, type LoggerLike, RaftError, type Storage } from '@raft/base';
 import { toLogger } from '@raft/base/helpers';
+import { otherOwnerAdvice } from '@raft/base/internal';
 import { Ballast, type BallastOptions } from './ballast.js';
 import { allocatedBytesAt, diskSpaceAt } from './disk-space.js';
 import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
 import { StoreLocation } from './location.js';
 import { OpenEngine } from './open-engine.js';
-import { otherOwnerAdvice } from './other-owner.js';
 import { SessionStorage } from './session-storage.js';
 
 /** A `Storage` with maintenance operations. */

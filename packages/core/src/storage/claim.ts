@@ -11,8 +11,9 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { storeTypesIn } from '@raft/base/internal';
 import type { StoreErrors } from './errors.js';
-import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
+import { otherStoreType, storeTypeOfFile } from './store-type.js';
 
 /**
  * The files and directories that stores of this thread have open, by device and inode.

@@ -13,9 +13,9 @@ import {
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { LoggerLike } from '@raft/base';
+import { otherOwnerAdvice } from '@raft/base/internal';
 import { syncDirectory, syncFile } from './claim.js';
 import type { StoreErrors } from './errors.js';
-import { otherOwnerAdvice } from './other-owner.js';
 
 /*
  * The sync mark, little-endian. It lies within one sector, so a power cut leaves the old one or the new one.

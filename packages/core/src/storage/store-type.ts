@@ -1,12 +1,9 @@
-import { closeSync, openSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { closeSync, openSync } from 'node:fs';
 import type { RaftError } from '@raft/base';
+import type { StoreType } from '@raft/base/internal';
 import { descriptorsOf } from './descriptors.js';
 import type { StoreErrors } from './errors.js';
 import { readAt } from './inspection.js';
-
-/** The embedded stores, as `storage.type` names them. */
-export type StoreType = 'sqlite' | 'level' | 'rocksdb' | 'lmdb';
 
 const libraries: Readonly<Record<StoreType, string>> = {
   sqlite: 'SQLite',
@@ -33,25 +30,6 @@ export function storeTypeOfFile(file: string | number): StoreType | undefined {
   } finally {
     if (borrowed === undefined) closeSync(descriptor);
   }
-}
-
-/** The stores that have data in a node's directory, by the names of the files. None when it cannot be listed. */
-export function storeTypesIn(directory: string): StoreType[] {
-  let names: string[];
-  try {
-    names = readdirSync(directory);
-  } catch {
-    return [];
-  }
-  const hasData = (name: string): boolean =>
-    (statSync(join(directory, name), { throwIfNoEntry: false })?.size ?? 0) > 0;
-  const types: StoreType[] = [];
-  if (['raft.db', 'raft.db-wal', 'raft.db-synced'].some(hasData)) types.push('sqlite');
-  if (['raft.lmdb', 'raft.lmdb-synced'].some(hasData)) types.push('lmdb');
-  if (names.some((name) => /^(CURRENT|MANIFEST-\d+)$/.test(name))) {
-    types.push(names.some((name) => /^(IDENTITY|OPTIONS-\d+)$/.test(name)) ? 'rocksdb' : 'level');
-  }
-  return types;
 }
 
 /** The error of a store that is pointed at the data of another. */

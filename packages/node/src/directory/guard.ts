@@ -1,12 +1,13 @@
 import { resolve, sep } from 'node:path';
+import { storeTypesIn } from '@raft/base/internal';
 import type { ConfiguredNode } from '@raft/config';
 import { RaftError, RaftNode } from '@raft/core';
-import { storeTypesIn } from '@raft/core/storage';
 import { type MemberSettings, storageOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf, serverProfileOf } from './profile.js';
-import { checkMachines, readRecord, recordFileOf, rejection, writeRecord } from './record.js';
+import { checkMachines, readRecord, recordFileOf, rejection } from './record.js';
 import { markStore, unusedMarkerOf } from './unused-store.js';
+import { writeRecord } from './write-record.js';
 
 type GuardedNode = Pick<ConfiguredNode, 'config' | 'access' | 'start'>;
 

@@ -1,9 +1,8 @@
 /** The file in which a data directory records how its member was last run. */
 
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RaftError } from '@raft/base';
-import { replaceDurably } from '@raft/core/storage';
 import type { MemberSettings } from '../member/sources.js';
 import type { Profile } from './profile.js';
 
@@ -20,14 +19,6 @@ export function readRecord(dir: string): Profile | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** Call it only while holding the lock of the store. */
-export function writeRecord(dir: string, profile: Profile): void {
-  if (JSON.stringify(readRecord(dir)) === JSON.stringify(profile)) return;
-  mkdirSync(dir, { recursive: true, mode: 0o700 });
-  const file = recordFileOf(dir);
-  replaceDurably(file, `${JSON.stringify(profile, null, 2)}\n`, `${file}.part`, 0o600);
 }
 
 /** Throws if this process could not run the member, because it lacks one of the cluster's state machines. */

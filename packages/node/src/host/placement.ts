@@ -3,9 +3,9 @@ import { RaftError } from '@raft/base';
 import { isOwnDiscovery, type JoinAsMember } from '../join-options.js';
 import { applicationFileOf, ownModuleAdvice } from '../machines/application-module.js';
 import { allOf, isDefinition, isExported, type LoadedMachine, type Machines, mapMachines } from '../machines/source.js';
+import { bundlerAdvice, threadFile } from '../thread-file.js';
 import { untilLoaded } from './loading.js';
 import { Thread, type ThreadOptions } from './thread.js';
-import { bundlerAdvice, threadFile } from './thread-file.js';
 import { hasOtherPreloads } from './worker.js';
 
 /**

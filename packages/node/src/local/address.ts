@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { connect, type Server, Socket } from 'node:net';
 import { join } from 'node:path';
-import { otherOwnerAdvice } from '@raft/core/storage';
+import { otherOwnerAdvice } from '@raft/base/internal';
 import { connectToPipe, listenOnPipe } from './pipe.js';
 import { shortName } from './short-name.js';
 import type { Dialed } from './socket.js';

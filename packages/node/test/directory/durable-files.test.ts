@@ -10,7 +10,7 @@ import { writeCertificateFiles } from '@raft/security';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openDataFolder } from '../../../cli/src/launcher/data-folder.js';
 import { raft } from '../../../cli/test/support/shell.js';
-import { writeRecord } from '../../src/directory/record.js';
+import { writeRecord } from '../../src/directory/write-record.js';
 
 const spying = vi.hoisted(() => async (original, ...names) => {
   const module = await original();

@@ -11,6 +11,7 @@ export function threadFile(): string | undefined {
   const url = import.meta.url;
   // A bundle in CommonJS has no URL.
   if (typeof url !== 'string' || !url.startsWith('file:')) return undefined;
-  const file = join(dirname(fileURLToPath(url)), '..', '..', 'dist', 'thread', 'main.js');
+  // This module is directly in `src` or in `dist`. The file's name is one that an application's own `dist` does not have.
+  const file = join(dirname(fileURLToPath(url)), '..', 'dist', 'thread', 'raft-thread.js');
   return existsSync(file) ? file : undefined;
 }

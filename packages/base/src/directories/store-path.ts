@@ -4,8 +4,8 @@
  */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
-import { RaftError } from '@raft/base';
-import { storeTypesIn } from './store-type.js';
+import { RaftError } from '../contracts/errors.js';
+import { storeTypesIn } from './store-types.js';
 
 /**
  * Returns the absolute path of a store's file or directory. `option` names it in errors.
