@@ -3,5 +3,6 @@ export { type JoinedCluster, type JoinedStateMachine, joinCluster } from './join
 export type { JoinAsClient, JoinAsMember, JoinOptions } from './join-options.js';
 export type { WithMachines } from './machines/client.js';
 export type { MachineSource } from './machines/source.js';
-export { type OpenBackupOptions, openBackup, type PastState } from './open-backup.js';
+export { type OpenBackupOptions, openBackup } from './open-backup.js';
+export type { PastState } from './replay-backup.js';
 export type { ClusterService, MemberStatus } from './service/api.js';

@@ -1,9 +1,9 @@
 import { type ExactTime, epochMsOf, OptionRules } from '@raft/base/helpers';
 import { lateLoad } from '@raft/base/internal';
-import type { KvClient } from '@raft/kv';
 import type { EncryptionKey } from '@raft/security';
-import type { MachineSources, WithMachines } from './machines/client.js';
+import type { MachineSources } from './machines/client.js';
 import { isInstance, machinesProblem } from './machines/source.js';
+import type { PastState } from './replay-backup.js';
 
 /** See {@link openBackup}. */
 export interface OpenBackupOptions<M extends MachineSources> {
@@ -13,13 +13,6 @@ export interface OpenBackupOptions<M extends MachineSources> {
   readonly machines?: M;
   /** The values that `backup.encryption_key` has had. */
   readonly keys?: readonly EncryptionKey[];
-}
-
-/** A past state. Its time stands still, so nothing expires. Writes and watches are rejected. */
-export interface PastState<M extends MachineSources> extends WithMachines<M>, AsyncDisposable {
-  readonly kv: KvClient;
-  /** The last entry whose effects it contains. */
-  readonly index: number;
 }
 
 /** It needs the engine, which an application otherwise loads only in the member's thread. */

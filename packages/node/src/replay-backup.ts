@@ -8,7 +8,13 @@ import { decryptBackup, type EncryptionKey } from '@raft/security';
 import { type MachineSources, machineClients, type WithMachines } from './machines/client.js';
 import { createMachine } from './machines/code.js';
 import { loadMachine, mapMachines } from './machines/source.js';
-import type { PastState } from './open-backup.js';
+
+/** A past state. Its time stands still, so nothing expires. Writes and watches are rejected. */
+export interface PastState<M extends MachineSources> extends WithMachines<M>, AsyncDisposable {
+  readonly kv: KvClient;
+  /** The last entry whose effects it contains. */
+  readonly index: number;
+}
 
 /** Replays the history at `path` in memory, up to the entry before `target`. */
 export async function replayBackup<M extends MachineSources>(
