@@ -373,7 +373,7 @@ export class Applier<C, R, Q, A> {
     results: readonly (R | Rejection)[],
   ): Promise<void> | undefined {
     this.parts.runner.readWakeTime();
-    const recorded = this.parts.replayGuard?.batchApplied();
+    const recorded = this.parts.replayGuard?.batchApplied(this);
     if (recorded === undefined) return void this.deliver(block, entries, results);
     this.parts.applied.hold();
     return recorded.then(() => this.deliver(block, entries, results));

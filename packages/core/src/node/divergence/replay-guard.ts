@@ -118,8 +118,8 @@ export class ReplayGuard {
    * Starts storing the outcomes of the entries just applied. Call it after each batch. If it returns a promise, the
    * callers must not get their results until that has resolved.
    */
-  batchApplied(): Promise<void> | undefined {
-    return this.isHolding ? undefined : this.recorder?.recordSoon();
+  batchApplied(applier: { readonly isIdle: boolean }): Promise<void> | undefined {
+    return this.isHolding ? undefined : this.recorder?.recordSoon(() => this.poll(applier.isIdle));
   }
 
   /**

@@ -77,11 +77,12 @@ export class ReplayRecorder {
   /**
    * Records the collected outcomes now, unless such writes have used up their time budget. Call it after a batch of
    * entries, before the state changes again. Returns a promise if callers must wait.
+   * @param poll calls `record` if no later batch has
    */
-  recordSoon(): Promise<void> | undefined {
+  recordSoon(poll: () => void): Promise<void> | undefined {
     if (this.outcomes.isEmpty) return undefined;
     const { clock, heartbeatIntervalMs } = this.parts.options;
-    if (!this.hasNewType && !this.mayWrite()) return this.recordLater();
+    if (!this.hasNewType && !this.mayWrite()) return this.recordLater(poll);
     this.record(this.digestMs < quickDigestMs);
     if (!this.hasNewType) return undefined;
     this.hasNewType = false;
@@ -99,11 +100,11 @@ export class ReplayRecorder {
   }
 
   /** The last batch of a burst has no later one that records it. */
-  private recordLater(): undefined {
+  private recordLater(poll: () => void): undefined {
     this.timer ??= this.parts.options.clock.setTimer(() => {
       this.timer = undefined;
-      if (this.mayWrite()) this.record(false);
-      else this.recordLater();
+      if (this.mayWrite()) poll();
+      else this.recordLater(poll);
     }, intervalMs);
   }
 

@@ -133,6 +133,27 @@ describe('a class without a digest', () => {
     expect(records()).toBe(before + 1);
   });
 
+  it('records the state soon after a steady load ends, if the class has a digest', async () => {
+    const timing = { heartbeatIntervalMs: 2_000, electionTimeoutMinMs: 10_000, electionTimeoutMaxMs: 20_000 };
+    const silent = (fee) => {
+      const machine = new Counter();
+      return Object.assign(machine, {
+        apply(entry) {
+          const { add } = entry.command;
+          Counter.prototype.apply.call(machine, { ...entry, command: { add: add === 777 ? add - fee : add } });
+        },
+        digest: () => machine.query('total'),
+      });
+    };
+    await using cluster = new TestCluster(['a'], timing);
+    const node = await cluster.start('a', { stateMachine: silent(0) });
+    for (let i = 0; i < 200; i++) await node.apply({ add: 1 });
+    await node.apply({ add: 777 });
+    await after(20);
+    await node.stop({ graceful: false });
+    await expect(cluster.start('a', { stateMachine: silent(1) })).rejects.toThrow('does not replay its log');
+  });
+
   it('replays a log without records, as 0.13.0 wrote it, and skips none of its commands', async () => {
     await using cluster = await running();
     await cluster.one.stop({ graceful: false });
