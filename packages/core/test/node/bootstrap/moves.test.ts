@@ -264,6 +264,18 @@ it('a member that has missed every move names the setting that brings it back, a
   await expectSettled(sites);
 });
 
+it('a member that has missed a removal and a move returns with the current addresses in join', async () => {
+  await using sites = await Sites.form('abcd');
+  await sites.stop(sites.members.c!);
+  await sites.members.a!.node.removeNode('d');
+  await sites.stop(...Object.values(sites.members));
+  delete sites.members.d;
+  const settings = { peers: [], join: joinOf(peersWith('ab')) };
+  await sites.untilAllWrite(await Promise.all([...'ab'].map((id) => sites.restart(id, settings, 'new'))));
+  await sites.restart('c', settings);
+  await expectSettled(sites);
+});
+
 it('a member is replaced a moment after its promotion', async () => {
   await using sites = await Sites.form();
   const { node } = sites.members.a!;
