@@ -96,6 +96,24 @@ it("a clone in the original's registry is not dialled while its original runs", 
   await sites.expectUnharmed();
 });
 
+it('a copy of a member that the original has removed, and still has in peers, does not lead it', async () => {
+  await using sites = await Sites.form();
+  const copies = await Promise.all([...'ac'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+  await sites.untilAllWrite(copies);
+  await sites.members.a!.node.removeNode('c');
+  await sites.stop(sites.members.c!);
+  delete sites.members.c;
+  await sites.restart('b');
+  const [a, c] = copies.map(({ node }) => node);
+  for (const [from, to] of [...Array(5).keys()].flatMap(() => [[c, 'a'] as const, [a, 'c'] as const])) {
+    await from!.transferLeadership(to).catch(() => {});
+    await after(1_000);
+  }
+  await sites.write(copies[1]!);
+  await after(15_000);
+  await sites.expectUnharmed();
+});
+
 it('a forgotten copy does not take over during a long reboot', async () => {
   await using sites = await Sites.form();
   const copy = await sites.copy('b', { peers: [] });

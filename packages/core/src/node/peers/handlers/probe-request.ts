@@ -2,7 +2,7 @@ import { release15 } from '@raft/base/helpers';
 import { type PeerIdentity, parseBootId } from '../../../consensus/state/peer-identity.js';
 import { originOf } from '../../loop/own-cluster.js';
 import type { ProbeReport, ProbeRequest } from '../../loop/peer-payloads.js';
-import { answerFormerMember, skipToPlace } from '../rules/addresses.js';
+import { answerFormerMember, skipToPlace, vouchedPlace } from '../rules/addresses.js';
 import { activeProcess, notePlace } from '../rules/processes.js';
 import type { PeerTable } from '../state/peer-table.js';
 
@@ -27,7 +27,7 @@ function reportFor(table: PeerTable, from: PeerIdentity, { starting }: ProbeRequ
     incarnation: replica.options.incarnation,
     leader: replica.leader,
     held: heldStart(),
-    dials: table.of(from.id).dialled,
+    dials: vouchedPlace(table, table.of(from.id)),
     leaderAt: leader?.hasAnswered === true ? leader.dialled : null,
     leaderLife: leader === null ? null : (activeProcess(leader)?.life ?? null),
     unanswered: unanswered.map(({ id }) => id),

@@ -141,6 +141,15 @@ export function answerFormerMember(table: PeerTable, peer: Peer, place: Place): 
   if (isAddress(place.address) && isDialable(place.address)) tryPlace(table, peer, place);
 }
 
+/**
+ * Where the peer is dialled, unless only a removed member's own word has put it there. A copy of that member would
+ * otherwise count this node as its own, and send it entries.
+ */
+export function vouchedPlace(table: PeerTable, peer: Peer): Place | null {
+  const former = formerPlaces(table, peer);
+  return peer.dialled !== null && former.length > 0 && !isAmong(peer.dialled, former) ? null : peer.dialled;
+}
+
 /** The address that `peers` still has for a removed member, unless a registry supplies addresses. */
 function formerPlaces(table: PeerTable, peer: Peer): Place[] {
   const isFormer = peer.stored === null && table.registry === null && table.node.replica.wasRemoved(peer.id);
