@@ -100,11 +100,6 @@ export interface Carrier {
    * `RAFT_TRANSPORT_UNAVAILABLE` and leaves nothing open.
    */
   listen(accept: (connection: Connection) => ConnectionEvents): Promise<number>;
-  /**
-   * Calls `done`, possibly synchronously, once all flushed data has been passed to the kernel. Only needed if a connection
-   * holds data that its `unsentBytes` do not count.
-   */
-  afterFlush?(done: () => void): void;
   /** Stops accepting and resolves once every connection is closed. The connections' users must close them. */
   close(): Promise<void>;
 }

@@ -120,9 +120,7 @@ export class MessageTransport implements AdjustableTransport {
   flush(done: () => void): void {
     const busy: Connection[] = [];
     for (const peer of this.peers.values()) peer.flush(busy);
-    const carrier = this.running?.environment.carrier;
-    if (carrier?.afterFlush === undefined) this.departures.wait(busy, done);
-    else carrier.afterFlush(() => this.departures.wait(busy, done));
+    this.departures.wait(busy, done);
   }
 
   addPeer(peer: PeerAddress): void {

@@ -13,7 +13,7 @@ import { isSilent } from './answers.js';
 import { isAmong } from './listings.js';
 import { foreignProcess, heardProcesses } from './processes.js';
 
-/** A `join` list that lacks a member, or still has the old address, moves nobody. */
+/** A `join` list that has only one address, or still has the old one, moves nobody. */
 const wholeList = 'which must list where all members are now';
 
 /** The option in which this node's operator lists the members' addresses. */
