@@ -40,6 +40,8 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
   }
 
   stop(): void {
+    // A second limit would make a wake-up due on a node that replays it, although the others have skipped it.
+    if (this.stopped) return;
     this.stopped = true;
     // The last checks need a log that stands still, which a recurring timer would never allow.
     this.wakesUntil = this.log.values().reduce((latest, { clusterTime }) => Math.max(latest, clusterTime), 0);
