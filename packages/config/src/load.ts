@@ -84,7 +84,9 @@ export async function readConfig(
   const isKeySet = valueAt(given.values, ['advanced', 'require_config']) !== undefined;
   const isRequired =
     options.requireConfig || (isKeySet ? config.advanced.require_config : (options.requireConfig ?? true));
-  const absent = isRequired ? read.missing.map(missingFile) : [];
+  const isByDefault = !isKeySet && options.requireConfig === undefined;
+  const ifOptional = '. If it is optional, set advanced.require_config to false (CHANGELOG.md, 0.15.0, step 11)';
+  const absent = isRequired ? read.missing.map((name) => missingFile(name, isByDefault ? ifOptional : '')) : [];
   const problems = [...findings.filter(isError).map(describeFinding), ...checked.problems];
   // A missing file is listed with other problems, because it is their likely cause.
   if (problems.length > 0 || absent.length > 0) throw invalidConfig([...absent, ...problems]);
@@ -130,9 +132,9 @@ const isError = ({ severity = 'error' }: Finding): boolean => severity === 'erro
 const isList = (source: ConfigSource | readonly ConfigSource[]): source is readonly ConfigSource[] =>
   Array.isArray(source);
 
-export function missingFile(name: string): ConfigProblem {
+export function missingFile(name: string, furtherAdvice = ''): ConfigProblem {
   const file = printableFile(name);
-  const message = `${file}: the file does not exist, but must. Correct its name, or restore it`;
+  const message = `${file}: the file does not exist, but must. Correct its name, or restore it${furtherAdvice}`;
   return { path: '', source: file, line: null, value: null, rule: 'exist', nearest: null, message };
 }
 

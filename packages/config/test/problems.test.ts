@@ -116,6 +116,9 @@ describe('a wrong configuration', () => {
     const env = { RAFT_NODE_ID: 'a' };
     const requiring = (flag: string) => ({ ...env, RAFT_ADVANCED__REQUIRE_CONFIG: flag });
     expect(await problemsOf(file, { env })).toEqual([missing]);
+    const advice = async (options) => (await problemsOf(file, { env, ...options }))[0].message;
+    expect(await advice({})).toContain('set advanced.require_config to false');
+    expect(await advice({ requireConfig: true })).not.toContain('require_config');
     expect(await problemsOf([fileWith('node_id: a'), file])).toEqual([missing]);
     expect(await problemsOf(file, { env: requiring('false'), requireConfig: true })).toEqual([missing]);
     expect(await problemsOf(file, { env: requiring('true'), requireConfig: false })).toEqual([missing]);

@@ -97,7 +97,7 @@ function nextStep(wrapped: unknown): string {
   const isSocket = /^E(AI_)?[A-Z]+$/.test(code) || /timeout|terminated|not queryable/.test(reasonOf(error));
   return isSocket
     ? 'Check the server and the network'
-    : "Check the DSN's host, password and TLS settings: sslrootcert must name the CA of the server's certificate. For a server without TLS, on a network that you trust, add sslmode=disable";
+    : "Check the DSN's host, password and TLS settings: sslrootcert must name the CA of the server's certificate. For a server without TLS, on a network that you trust, add sslmode=disable (CHANGELOG.md, 0.15.0, step 12)";
 }
 
 /** Replaces the advice for embedded stores, which is about the local disk. */

@@ -13,7 +13,8 @@ function oneOf(...values: string[]): Rule {
 
 /** `harmless` are the values that ask for what the store does anyway. */
 function ignored(next: string, ...harmless: string[]): Rule {
-  return (value) => (harmless.includes(value) ? undefined : `is not supported by the driver: ${next}`);
+  return (value) =>
+    harmless.includes(value) ? undefined : `is not supported by the driver: ${next} (CHANGELOG.md, 0.15.0, step 12)`;
 }
 
 const verifyInstead = 'remove it, and use sslmode=verify-full, which checks the server before the password is sent';

@@ -23,15 +23,14 @@ export function storePath(path: string, option: string, configFiles: readonly st
   const files = [program ?? [], process.env.pm_exec_path || [], configFiles].flat();
   const homes = [...files.flatMap(foldersAround), ...stateDirectories()];
   const problem = `${option} is the relative path '${path}', and ${absolute} has no store, so the node would start empty`;
+  const orElse = 'or give an absolute path (CHANGELOG.md, 0.15.0, step 11)';
   const used = homes.find((home) => hasStore(resolve(home, path)));
   if (used !== undefined) {
-    throw rejection(`${problem}. There is one in ${resolve(used, path)}: start in ${used}, or give an absolute path`);
+    throw rejection(`${problem}. There is one in ${resolve(used, path)}: start in ${used}, ${orElse}`);
   }
   // Without a program, as in the REPL, the working directory is all that the user can mean.
   if (program === undefined || exists(absolute) || exists('package.json') || homes.includes(real('.'))) return absolute;
-  throw rejection(
-    `${problem}. Start in the folder of the project or of its configuration file, or give an absolute path`,
-  );
+  throw rejection(`${problem}. Start in the folder of the project or of its configuration file, ${orElse}`);
 }
 
 const rejection = (problem: string): RaftError =>

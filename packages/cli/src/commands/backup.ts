@@ -70,7 +70,7 @@ async function backUp(
   if (!isPiped) await checkTarget(file, stale);
   if (key === undefined && !plain && (await source.isEncrypted())) {
     const next =
-      'pass --backup-key with the file of a key from `openssl rand -base64 32`, or --plain for an unencrypted backup';
+      'pass --backup-key with the file of a key from `openssl rand -base64 32`, or --plain for an unencrypted backup (CHANGELOG.md, 0.15.0, step 13)';
     throw invalidArgument(`the storage of the node is encrypted, and its backup would not be: ${next}`);
   }
   if (invocation.options.dryRun) await source.check();

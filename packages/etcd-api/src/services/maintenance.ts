@@ -20,7 +20,7 @@ const sectorBytes = 512;
 /** Well below the 4 MiB that clients accept in one message. */
 const blobBytes = 256 * 1024;
 const plainSnapshot =
-  'the storage of this member is encrypted, and a snapshot would not be: use `raft backup` with --backup-key or --plain';
+  'the storage of this member is encrypted, and a snapshot would not be: use `raft backup` with --backup-key or --plain (CHANGELOG.md, 0.15.0, step 13)';
 
 export function maintenanceMethods(context: Context): Methods {
   const { backend, messages } = context;

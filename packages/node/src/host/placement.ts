@@ -59,7 +59,7 @@ function rejectImportedClass({ stateMachine, machines = {} }: Machines<LoadedMac
   for (const [option, one] of [['stateMachine', stateMachine] as const, ...named]) {
     if (one === undefined || one.location !== undefined || isDefinition(one.made)) continue;
     const problem = `${option} is not given by URL, so the member would run in the application's event loop, where a stall can cost an election or a lock`;
-    const next = `Make the class the default export of a module, and give new URL('./machine.js', import.meta.url). To run the member in this event loop, set thread: false`;
+    const next = `Make the class the default export of a module, and give new URL('./machine.js', import.meta.url). To run the member in this event loop, set thread: false (CHANGELOG.md, 0.15.0, step 6)`;
     throw new RaftError('RAFT_INVALID_CONFIG', `${problem}. ${next}`);
   }
 }

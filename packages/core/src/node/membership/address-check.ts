@@ -18,7 +18,7 @@ export class AddressCheck {
     const answer = await this.ask(node, { repeats: true, waitMs: Math.min(timeoutMs, reachMs) }, options);
     if (!(answer instanceof RaftError)) return this.checked(node, answer);
     const what = `node '${node.id}' cannot be reached at ${placeText(node)} (${answer.message})`;
-    throw rejection(node, what, 'start it first, or correct the address');
+    throw rejection(node, what, 'start it first, or correct the address (CHANGELOG.md, 0.15.0, step 21)');
   }
 
   /** For a member's new address. Throws only if the wrong node answers, because the member may start there later. */

@@ -26,7 +26,7 @@ export function risksSecondCluster({ options, transport }: Pick<NodeContext, 'op
 export function secondClusterRisk(id: string): { readonly message: string; readonly nextStep: string } {
   return {
     message: `${id} lists only itself in peers and has no join, so after a lost disk it could start a second cluster`,
-    nextStep: `before the cluster grows, restart ${id} with its data, and with the addresses of all members in join, its own included`,
+    nextStep: `before the cluster grows, restart ${id} with its data, and with the addresses of all members in join, its own included (CHANGELOG.md, 0.15.0, step 19)`,
   };
 }
 

@@ -95,7 +95,7 @@ function moveAdvice(table: PeerTable, peer: Peer): string | null {
   const place = isUsable(stated, member) ? stated : null;
   const restart = `restart ${replica.id} with its new address in ${addressSetting(options)}, ${wholeList}`;
   const step = `run ${updateCall(id, place)}${replica.leader === null ? ` on a member that has a leader, or else ${restart}` : ''}`;
-  return `${ignoring(id, place)}, because it may be a copy. If ${id} has moved, ${step}. If it is a copy, stop it, and start ${id} (see ${copyPage})`;
+  return `${ignoring(id, place)}, because it may be a copy. If ${id} has moved, ${step}. See CHANGELOG.md, 0.15.0, step 20. If it is a copy, stop it, and start ${id} (see ${copyPage})`;
 }
 
 /** Members drop this node's messages, because a later boot of its data was admitted. */
