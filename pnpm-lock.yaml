@@ -1428,7 +1428,7 @@ importers:
         specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/wire':
-        specifier: workspace:>=0.10.0
+        specifier: workspace:^
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1456,7 +1456,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:>=0.10.0
+        specifier: workspace:^
         version: link:../wire
     devDependencies:
       '@raft/base':
