@@ -1,6 +1,7 @@
 /** Updates projects from a registry, as people and update bots do. */
 import { deepStrictEqual, ok } from 'node:assert/strict';
 import { cpSync } from 'node:fs';
+import { freePorts } from '../../processes/ports.mjs';
 import { checkContents } from '../install/contents.mjs';
 import { Project } from '../install/project.mjs';
 
@@ -10,10 +11,12 @@ import { Project } from '../install/project.mjs';
 const program = `import { queue, withLock } from '@raft/coordination';
 import { joinCluster } from '@raft/node';
 import { createRequire } from 'node:module';
-const cluster = await joinCluster({ dir: 'data' });
-await withLock(cluster.kv, 'a', () => queue(cluster.kv, 'q').push(1));
-await (await queue(cluster.kv, 'q').take()).ack();
-await cluster.stop();
+const peers = process.env.PEERS;
+// Two members, because a lone one uses no transport.
+const [a, b] = await Promise.all(['a', 'b'].map((id) => joinCluster({ id, peers, dir: 'data/' + id })));
+await withLock(a.kv, 'a', () => queue(a.kv, 'q').push(1));
+await (await queue(b.kv, 'q').take()).ack();
+await Promise.all([a.stop(), b.stop()]);
 console.log('engine', createRequire(import.meta.resolve('@raft/node'))('@raft/core/package.json').version);
 `;
 
@@ -23,9 +26,9 @@ function add(manager, names) {
   return manager === 'npm' ? `npm install --prefer-online ${latest}` : `pnpm add --allow-build=protobufjs ${latest}`;
 }
 
-/** Resolves with the version of the engine that the member has. @param {Project} project */
-async function start(project) {
-  return /^engine (.*)/m.exec(await project.run('node main.mjs'))?.[1];
+/** Resolves with the version of the engine that the members have. @param {Project} project @param {string} peers */
+async function start(project, peers) {
+  return /^engine (.*)/m.exec(await project.run(`PEERS=${peers} node main.mjs`))?.[1];
 }
 
 /**
@@ -57,7 +60,9 @@ export async function installProjects(site, label, sets) {
  */
 export async function checkUpdates(site, projects, log) {
   for (const { manager, names, project } of projects) {
-    const before = await start(project);
+    const [a, b] = await freePorts(2);
+    const peers = `a=127.0.0.1:${a},b=127.0.0.1:${b}`;
+    const before = await start(project, peers);
     /** @param {string} command */
     const updated = async (command) => {
       const copy = new Project(site, `update-${crypto.randomUUID()}`);
@@ -66,12 +71,12 @@ export async function checkUpdates(site, projects, log) {
       return copy;
     };
     deepStrictEqual(
-      await start(await updated(manager === 'npm' ? 'npm update --prefer-online' : 'pnpm update')),
+      await start(await updated(manager === 'npm' ? 'npm update --prefer-online' : 'pnpm update'), peers),
       before,
     );
     const latest = await updated(add(manager, names));
     checkContents(latest);
-    const after = await start(latest);
+    const after = await start(latest, peers);
     ok(after !== before, `the engine is still ${before}`);
     log(`${manager} updates a project with ${names.join(', ')} from the engine ${before} to ${after}`);
   }
