@@ -255,7 +255,10 @@ it('the procedures of the runbook work as they are printed', async () => {
   const shared = ['n2', 'n1', 'n3'].map((id) => `127.0.0.1:${nodes.get(id).port}`);
   configure(three, (id) => ({ ...tls(id), ...encrypted }), [], { join: shared });
   expect((await run(alone, 'n1', 1)).notes).toContain(`comes first in join, at ${shared[0]}`);
-  for (const id of three) await run(id === 'n2' ? alone : 'raft restore cluster.backup -c n1.yaml', id);
+  for (const id of ['n1', 'n3']) {
+    expect((await run('raft restore cluster.backup -c n1.yaml', id)).out).toContain('first of that list with --alone');
+  }
+  await run(alone, 'n2');
   start(...three);
   await expectCluster(...three);
 

@@ -32,7 +32,8 @@ interface RestoreFlags extends WithConfig {
   readonly before?: number | Date;
 }
 
-const othersRestore = 'Restore the same backup on its peers, or start them empty, with join or the registry';
+const othersRestore =
+  'Restore the same backup on its peers, or start them empty, with join or the registry. If all members have only join, restore the first of that list with --alone, or none starts';
 const othersJoin =
   'It leads a new cluster: give every other member join with its address, also one that has peers, and restore none of them with --alone';
 

@@ -79,6 +79,13 @@ it('a moved member whose settings have its old address says so', async () => {
   expect(node.why()).toContain('If b is not at b.live:7000, correct its settings');
 });
 
+it('a member whose settings have lost its address names the address that the cluster has', async () => {
+  await using sites = await Sites.form();
+  const { node } = await sites.restart('b', { peers: [], join: joinOf(peersAt('live')) }, 'new');
+  await after(5_000);
+  expect(node.why()).toContain('If b should still be at b.live:7000, put that address into its settings');
+});
+
 it('a member that is only down, or has other data, is not said to have moved', async () => {
   await using sites = await Sites.form();
   await sites.stop(sites.members.b!);

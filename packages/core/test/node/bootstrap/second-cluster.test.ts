@@ -132,7 +132,9 @@ describe('after a restore on every member', () => {
     const [a] = await Promise.all([...'abc'].map((id) => listening(cluster, id, { join: [...'abc'].map(at) })));
     await after(3_000);
     expect(leadersOf(cluster)).toEqual([]);
-    expect(a.why()).toContain('If no member has peers, restore one member with the option alone');
+    expect(a.why()).toContain(
+      'If no member has peers, restore one member with the option alone: stop the one that comes first in join, move its data aside',
+    );
   });
 
   it('they follow the one that was restored alone', async () => {

@@ -46,7 +46,10 @@ function ownMoveAdvice({ node }: PeerTable, silent: readonly Peer[]): string {
   const missed = `${ids} missed a move of ${self}, ${restart}`;
   if (leader !== null) return `If ${missed}`;
   if (isAmong(own, [stored])) return `If ${self} is not at ${placeText(own)}, correct its settings; if ${missed}`;
-  return `If ${self} has moved, run ${updateCall(self, place)} on another member; if the others have no leader, ${restart}`;
+  const moved = `If ${self} has moved, run ${updateCall(self, place)} on another member; if the others have no leader, ${restart}`;
+  // Settings that have lost the address, as when `join` replaces `peers`, give a default, which looks like a move.
+  if (stored === undefined) return moved;
+  return `If ${self} should still be at ${placeText(stored)}, put that address into its settings. ${moved}`;
 }
 
 /** A node that listens on a wildcard address takes loopback for its own. */
