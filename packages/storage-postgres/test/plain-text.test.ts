@@ -39,6 +39,7 @@ async function logIn(dsnAt: (port: number) => string, credentials?: { cert: stri
 
 it.each([
   [`postgres://raft:secret@${exposed}:PORT/raft`, {}],
+  [`postgres://raft:secret@${exposed}:PORT/raft`, { PGSSLMODE: '' }],
   [`postgres://raft:secret@${exposed}:PORT/raft?uselibpqcompat=true`, {}],
   [`postgres://raft:secret@localhost:PORT/raft?host=${exposed}`, {}],
   ['postgres://raft:secret@/raft?port=PORT', { PGHOST: exposed }],

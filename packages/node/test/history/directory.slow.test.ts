@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import * as promises from 'node:fs/promises';
 import { join } from 'node:path';
 import { silentLogger } from '@raft/core';
@@ -198,6 +198,20 @@ it('a member that keeps restarting does not push out the past', async () => {
   for (let start = 0; start < 6; start++) await (await member({ directory, history_size: 4_000 }, {}, dir)).stop();
   await openBackup(directory, { before });
   expect(filesIn(directory).length).toBeLessThan(7);
+});
+
+it('a member that has lost its data removes no history of its former cluster', async () => {
+  const former = await member();
+  await former.stop();
+  const { directory } = former;
+  const [file] = filesIn(directory);
+  // More files than are kept at any size.
+  for (let i = 1; i <= 5; i++)
+    copyFileSync(file, file.replace(/@\d+-(?=\d+\.history$)/, `@${Date.now() - i * 60_000}-`));
+  const files = filesIn(directory);
+  expect(files).toHaveLength(6);
+  await using _node = await member({ directory, history_size: 1 });
+  expect(filesIn(directory)).toEqual(expect.arrayContaining(files));
 });
 
 it('history_size: 0 writes none', async () => {

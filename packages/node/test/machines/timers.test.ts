@@ -146,6 +146,20 @@ describe('in a test cluster', () => {
     expect(await cluster.kv.count('large/')).toBe(1);
   });
 
+  it('a timer that runs again gets its payload as it was set, whatever its handler did to it', async () => {
+    using _warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    const store = ({ rung }, names, _entry, tx) => {
+      rung.push(names.shift());
+      tx.add({ type: 'set', key: 'large', value: 'x'.repeat(400_000) });
+    };
+    await using cluster = await start({ store });
+    await cluster.kv.setLimits({ quotaBytes: 200_000 });
+    await cluster.plan(['after', 10, 'store', ['first', 'second']]);
+    expect(await cluster.rungAfter(10)).toEqual([]);
+    await cluster.kv.setLimits({ quotaBytes: 2_000_000 });
+    expect(await cluster.rungAfter(1_000)).toEqual(['first']);
+  });
+
   it.each([
     [100, 0],
     [2, 500],

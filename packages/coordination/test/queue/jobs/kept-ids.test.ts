@@ -74,6 +74,13 @@ describe.each([
     expect((await map.kv.usage()).bytes).toBe(0);
   });
 
+  it("leave no record in the map's version 9, as on a member of 0.14.0", async () => {
+    const keysAfter = async (rule) => (await (await finishAll(rule, 9)).map.kv.usage()).keys;
+    const withoutAnyJob = await keysAfter({ maxAgeMs: 0 });
+    expect(withoutAnyJob).toBeGreaterThan(0);
+    expect(await keysAfter({ maxAgeMs: dayMs, maxCount: 0 })).toBe(withoutAnyJob);
+  });
+
   it("are forgotten in the map's version 9, whose logs must replay as they ran", async () => {
     const { acceptedAt } = await finishAll({ maxAgeMs: dayMs, maxCount: 2 }, 9);
     expect(await acceptedAt(1_000)).toEqual(ids.slice(0, 3));

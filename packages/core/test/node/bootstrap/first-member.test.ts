@@ -160,6 +160,18 @@ describe('a node that has only run alone, with join', () => {
   });
 });
 
+it('the last member of a cluster that has shrunk serves, although its join lists only removed members', async () => {
+  await using cluster = await grown('bc');
+  for (const id of 'bc') {
+    await cluster.node('a').removeNode(id);
+    await cluster.node(id).stop();
+  }
+  await cluster.node('a').stop();
+  const a = await listening(cluster, 'a', { join: [at('b'), at('c')] });
+  await a.apply({ add: 1 }, { timeoutMs: 3_000 });
+  expect(a.isLeader).toBe(true);
+});
+
 describe('members that share one join list', () => {
   it.each(['abc', 'cba'])('grow from the one with data if they start as %s', async (order) => {
     await using cluster = await trial('a');

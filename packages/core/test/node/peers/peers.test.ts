@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { Peers } from '../../../src/node/peers/peers.js';
 import { addressOf } from '../support/cluster.js';
@@ -60,6 +60,17 @@ it('a member is dialled at its stored address first, and then in turn at its con
   const { state, peers } = start({ peers: [elsewhere] });
   for (; state.now < 5_000; state.now += 10) peers.unreachable('b', 'refused');
   expect(state.dialled).toEqual(['memory', 'elsewhere', 'memory', 'elsewhere']);
+});
+
+it("a member's address in the registry is left once a node of another cluster answers there", () => {
+  const { state, peers, answer } = start({ discovery: {} });
+  vi.spyOn(peers.registry, 'find').mockReturnValue(elsewhere);
+  peers.unreachable('b', 'refused');
+  peers.heard({ id: 'b', incarnation: 'b2.1.x' }, admit);
+  answer({ ...fellow, origin: 'theirs', incarnation: 'b2' });
+  expect(state.dialled).toEqual(['memory', 'elsewhere', 'memory']);
+  for (; state.now < 10_000; state.now += 1_000) peers.unreachable('b', 'refused');
+  expect(state.dialled).toHaveLength(3);
 });
 
 it('an answer counts only for the address that was probed, because a copy may run at the next one', () => {
