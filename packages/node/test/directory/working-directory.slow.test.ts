@@ -25,7 +25,7 @@ function run(cwd: string, words: string[], env = {}): Promise<string> {
 
 const count = `import { counter } from '${builtUrl('coordination')}';
   import { joinCluster } from '${builtUrl('node')}';
-  const { kv, stop } = await joinCluster({ dir: 'data' });
+  const { kv, stop } = await joinCluster({ dir: 'data', config: process.argv[2] });
   console.log(await counter(kv, 'starts').add());
   await stop();`;
 
@@ -46,6 +46,17 @@ it('a program with a relative dir goes on in its project, and starts empty in no
   }
   expect(readdirSync(empty)).toEqual([]);
   expect(await run(project, program)).toBe('2');
+}, 60_000);
+
+it('a member whose store is not in its relative dir starts from any folder', async () => {
+  const program = join(folderWith({ 'count.mjs': count }), 'count.mjs');
+  const startWith = (storage: object): Promise<string> =>
+    run(folderWith(), [program, join(folderWith({ 'node.json': JSON.stringify({ storage }) }), 'node.json')]);
+  const path = join(folderWith(), 'store');
+  expect([await startWith({ path }), await startWith({ path })]).toEqual(['1', '2']);
+  const dsn = `postgres://raft@/raft?host=${folderWith()}`;
+  expect(await startWith({ type: 'postgres', postgres: { dsn } })).toContain('RAFT_STORAGE_UNAVAILABLE');
+  for (const storage of [{}, { path: 'data' }]) expect(await startWith(storage)).toContain('has no store');
 }, 60_000);
 
 it.each(['sqlite', 'level', 'lmdb'])(
