@@ -104,6 +104,7 @@ describe('after a restore on every member', () => {
     await after(3_000);
     expect(leadersOf(cluster)).toEqual([]);
     expect(a.why()).toMatch(/give it join .* If no member has peers, restore one member with the option alone/);
+    expect(a.why()).toContain('Beside join, peers that list only the member itself count as none');
     for (const id of 'bc') await a.addNode(...placeOf(id));
     expect((await cluster.node('c').apply({ add: 1 })).value).toBe(101);
   });
