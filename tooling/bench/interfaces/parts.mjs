@@ -1,6 +1,5 @@
 /** What several setups are made of. */
 import { once } from 'node:events';
-import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { loaderOf } from '../../compat/checkout.mjs';
 
@@ -66,6 +65,8 @@ export async function loneMember(plan, adminPort) {
 
 /** @param {Plan} plan @param {import('node:http').RequestListener} listener */
 export async function listen({ port }, listener) {
+  // An import of `node:http` also loads `fetch`, which would add to the time of each restart.
+  const { createServer } = process.getBuiltinModule('node:http');
   await once(createServer({ keepAliveTimeout: 60_000 }, listener).listen(port, '127.0.0.1'), 'listening');
 }
 
