@@ -39,8 +39,12 @@ export default defineConfig({
     execArgv: ['--disable-warning=RaftNodeFailedWarning', ...(isQuick ? quickFlags : [])],
     // Node loads this large file as it is, which is much faster than compiling it for the tests.
     server: { deps: { external: [/\/wire\/generated\/raft\.js$/] } },
-    // Tests trust only their own certificates. Loading a system's bundle triples the time that Node takes to start.
-    env: { NODE_EXTRA_CA_CERTS: '' },
+    env: {
+      // Tests trust only their own certificates. Loading a system's bundle triples the time that Node takes to start.
+      NODE_EXTRA_CA_CERTS: '',
+      // The slow tests start thousands of processes, and each would compile the same packages.
+      NODE_COMPILE_CACHE: inThisFolder('../../.cache/compiled'),
+    },
     testTimeout: 60_000,
     hookTimeout: 60_000,
     // The default of one second is too short for a busy machine.
