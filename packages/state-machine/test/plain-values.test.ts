@@ -164,6 +164,11 @@ describe('a result', () => {
     expectRejected(handler, /returns a new state.*assign to state/, account()),
   );
 
+  it('of a handler that has listed an empty state is rejected with a remedy that works there', () => {
+    expectRejected((state) => ({ ...state, ann: 1 }), /assign to state.ann, or return null or an array/, {});
+    expect(machineOf({}).apply((state) => [{ size: Object.keys(state).length }])).toEqual([{ size: 0 }]);
+  });
+
   it('that is a new state fails a migration', () => {
     const { stateMachine } = machineOf(account(), { version: 2, migrate: { 2: (state) => ({ ...state, limit: 1 }) } });
     expect(() => stateMachine.raftHooks.tryMigration({ ...entry(), version: 2, previousVersion: 1 })).toThrow(

@@ -49,6 +49,10 @@ export function rejectNewState(returned: unknown, drafts: Drafts<object>, hasCha
   const name = fields.find(isNew)?.[0];
   if (name === undefined) return;
   const problem = `the handler returns a new state with another ${shownPath([name])}, but a result is never stored`;
-  const advice = `assign to ${shownPath(['state', name])}, or give the result other fields than the state's`;
-  throw new TypeError(`${problem}; ${advice}`);
+  // A spread of an empty state cannot be told from `Object.keys`, and every result has all of its fields.
+  const otherwise =
+    Object.keys(root.base).length === 0
+      ? 'return null or an array while the state is empty'
+      : "give the result other fields than the state's";
+  throw new TypeError(`${problem}; assign to ${shownPath(['state', name])}, or ${otherwise}`);
 }
