@@ -16,6 +16,8 @@ const leastBlocks = 8_192;
 /** A restart loads about this much of a snapshot in a millisecond. */
 const bytesPerMs = 32 * 1024;
 const leastReplayMs = 2_000;
+/** A snapshot costs about as much as loading it, so without this factor a busy node would do little else than take them. */
+const replayPerLoad = 3;
 
 /**
  * Whether the log has grown enough since the last snapshot to justify another. The minimum size is `snapshotMinBytes`,
@@ -23,14 +25,17 @@ const leastReplayMs = 2_000;
  *
  * 1. The log has `snapshotThreshold` new entries, and has grown by the minimum size or by very many blocks.
  * 2. It has grown by twice the minimum size, however few its entries.
- * 3. Applying its entries took (`replayMs`) longer than loading a snapshot of the minimum size, and at least 2 s.
+ * 3. Applying its entries took (`replayMs`) as long as loading `snapshotMinBytes` or three times the last snapshot,
+ *    whichever is more, and at least 2 s.
  */
 export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning, replayMs = 0): boolean {
   if (tuning.snapshotThreshold === 0) return false;
   const { log } = replica;
   const lastIndex = log.snapshot?.index ?? 0;
-  const leastBytes = Math.max(tuning.snapshotMinBytes, log.snapshot?.size ?? 0);
-  if (replayMs >= Math.max(leastReplayMs, leastBytes / bytesPerMs)) return true;
+  const lastBytes = log.snapshot?.size ?? 0;
+  const loadMs = Math.max(tuning.snapshotMinBytes, replayPerLoad * lastBytes) / bytesPerMs;
+  if (replayMs >= Math.max(leastReplayMs, loadMs)) return true;
+  const leastBytes = Math.max(tuning.snapshotMinBytes, lastBytes);
   const hasEntries = applied - lastIndex >= tuning.snapshotThreshold;
   if (hasEntries && hasAppliedBlocks(replica, applied, Math.max(leastBlocks, leastBytes / bytesPerBlock))) return true;
   // The growth that triggers a snapshot regardless of the entry count. It has a floor, because `snapshotMinBytes: 0`

@@ -71,3 +71,15 @@ describe('writes that come one at a time', () => {
     expect(wantsSnapshot(replica, 39_000, defaults)).toBe(true);
   });
 });
+
+it.each([
+  { size: 0, snapshotMinBytes: 2 ** 20, ms: 2_000 },
+  { size: 0, snapshotMinBytes: 2 ** 28, ms: 8_192 },
+  { size: 2 ** 28, snapshotMinBytes: 2 ** 26, ms: 24_576 },
+])('a few slow commands cause a snapshot once they took $ms ms', ({ size, snapshotMinBytes, ms }) => {
+  const log = new RaftLog();
+  log.append(blockOf(1, 1, command('a'), command('b')));
+  if (size > 0) log.snapshotTaken(snapshotAt(1, 1, { size }));
+  expect(wantsSnapshot({ log }, 2, { ...tuning, snapshotMinBytes }, ms - 1)).toBe(false);
+  expect(wantsSnapshot({ log }, 2, { ...tuning, snapshotMinBytes }, ms)).toBe(true);
+});
