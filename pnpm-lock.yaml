@@ -1228,7 +1228,7 @@ importers:
   packages/resilience:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -1247,7 +1247,7 @@ importers:
         specifier: ^1.16.0
         version: 1.16.0
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../base
       node-forge:
         specifier: ^2.0.1
@@ -1428,7 +1428,7 @@ importers:
         specifier: workspace:>=0.1.0
         version: link:../base
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.11.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1456,7 +1456,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.11.0
         version: link:../wire
     devDependencies:
       '@raft/base':
@@ -1481,7 +1481,7 @@ importers:
   packages/wire:
     dependencies:
       '@raft/base':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../base
       '@raft/resilience':
         specifier: workspace:>=0.3.0

@@ -1,7 +1,7 @@
 # The server: `raft start`. The example application is in the image too, as /app/dist/node.js.
 # From the repository's root:
 #
-#   docker build -f deploy/Dockerfile -t raft:0.14.0 .
+#   docker build -f deploy/Dockerfile -t raft:0.15.0 .
 
 FROM node:26-bookworm AS build
 WORKDIR /src
