@@ -83,6 +83,7 @@ checkArguments({ seconds }, forms.positive, usage);
 const checkouts = [{ suffix: '', root }, ...(values.against ?? []).map(otherCheckout)];
 
 const suitesWithConditions = ['catch-up', 'cluster', 'conditions', 'large-state', 'round-trips', 'stores'];
+const suitesOfOneBuild = ['database', 'hot-key'];
 const hasConditions = Object.keys(conditionsOf(values)).length > 0;
 
 const suites = readdirSync(new URL('suites', import.meta.url)).map((file) => basename(file, '.mjs'));
@@ -95,6 +96,9 @@ if (unknown.length > 0) {
   await measureAndWrite();
 } else if (hasConditions && !wanted.every((suite) => suitesWithConditions.includes(suite))) {
   process.stderr.write(`--nodes, --sync-ms and --network-ms work only with: ${suitesWithConditions.join(', ')}\n`);
+  process.exitCode = 1;
+} else if (checkouts.length > 1 && wanted.some((suite) => suitesOfOneBuild.includes(suite))) {
+  process.stderr.write(`--against does not work with: ${suitesOfOneBuild.join(', ')}. Run them in each checkout.\n`);
   process.exitCode = 1;
 } else if (wanted.length === 0) {
   for (const suite of suites) process.stdout.write(`${suite.padEnd(12)} ${(await load(suite)).about}\n`);

@@ -23,9 +23,9 @@ async function finished(handled, count) {
 }
 
 const methods = {
-  /** @param {keyof typeof adapters} kind @param {string[]} addresses */
-  async start(kind, addresses) {
-    jobs = await adapters[kind](addresses);
+  /** @param {keyof typeof adapters} kind @param {string[]} addresses @param {string} [root] the checkout whose build is measured */
+  async start(kind, addresses, root) {
+    jobs = await (kind === 'raft' ? adapters.raft(addresses, root) : adapters[kind](addresses));
   },
 
   /** Pushes single jobs for the window, and then works them off. @param {JobLoad} load */

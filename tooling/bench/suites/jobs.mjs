@@ -14,8 +14,9 @@ import { durable, startRedis } from '../subjects/redis.mjs';
 export const about = `Jobs per second, and the delay from a push to its handler: one member and three through \`@raft/client\`, beside BullMQ ${versions.bullmq} on one Redis 7.0, at its defaults and with \`appendfsync always\`, and pg-boss ${versions['pg-boss']} on one PostgreSQL 15, whose data is in the temporary folder. Also a command that changes a record and pushes a job, beside such a transaction. Each has its producers and its worker in one further process.`;
 
 /**
+ * @typedef {import('../run.mjs').Context} Context
  * @typedef {{ addresses: string[], stop(): Promise<unknown> }} Server
- * @typedef {{ name: string, kind: keyof typeof import('../jobs/adapters.mjs').adapters, start(folder: string): Promise<Server> }} Plan
+ * @typedef {{ name: string, kind: keyof typeof import('../jobs/adapters.mjs').adapters, start(folder: string): Promise<Server>, root?: string }} Plan
  * @typedef {{ name: string, clients: Worker<import('../jobs/clients.mjs').JobClientMethods> }} Subject
  */
 
@@ -28,9 +29,16 @@ const serverOf = (cluster) => ({
 /** @param {{ url: string, stop(): Promise<unknown> }} service @returns {Server} */
 const single = (service) => ({ addresses: [service.url], stop: () => service.stop() });
 
-/** @param {number} size @returns {Plan['start']} */
-const members = (size) => async (folder) =>
-  serverOf(await Cluster.start(new URL('../service/member.mjs', import.meta.url), { size, folder, settings: {} }));
+const member = new URL('../service/member.mjs', import.meta.url);
+
+/** A queue for each checkout. @param {string} name @param {number} size @param {Context['checkouts']} checkouts @returns {Plan[]} */
+const queuesOf = (name, size, checkouts) =>
+  checkouts.map(({ suffix, root }) => ({
+    name: name + suffix,
+    kind: 'raft',
+    root,
+    start: async (folder) => serverOf(await Cluster.start(member, { size, folder, settings: { root } })),
+  }));
 
 /** @param {number} size @returns {Plan['start']} */
 const membersWithRecords = (size) => async (folder) =>
@@ -42,10 +50,10 @@ const redis = (settings) => async (folder) =>
 
 const postgres = async () => single(await startService('postgres'));
 
-/** One member is what the single servers compare with. Three also survive the loss of one. @type {Plan[]} */
-const plans = [
-  { name: '@raft, one member', kind: 'raft', start: members(1) },
-  { name: '@raft, three members', kind: 'raft', start: members(3) },
+/** One member is what the single servers compare with. Three also survive the loss of one. @param {Context} context @returns {Plan[]} */
+const plansOf = ({ checkouts }) => [
+  ...queuesOf('@raft, one member', 1, checkouts),
+  ...queuesOf('@raft, three members', 3, checkouts),
   { name: 'BullMQ, Redis at its defaults (not durable)', kind: 'bullmq', start: redis([]) },
   { name: 'BullMQ, Redis with appendfsync always', kind: 'bullmq', start: redis(durable) },
   { name: 'pg-boss, PostgreSQL', kind: 'pgBoss', start: postgres },
@@ -57,8 +65,8 @@ const plans = [
 /** Many clients warm up the code soonest. */
 const warmUp = { clients: 64, bytes: 256, windowMs: 2_000 };
 
-/** @param {string[] | undefined} kinds */
-function chosen(kinds) {
+/** @param {Plan[]} plans @param {string[] | undefined} kinds */
+function chosen(plans, kinds) {
   const known = new Set(plans.map(({ kind }) => String(kind)));
   const unknown = kinds?.find((kind) => !known.has(kind));
   if (unknown !== undefined) throw new Error(`unknown row "${unknown}"; choose from: ${[...known].join(', ')}`);
@@ -67,7 +75,7 @@ function chosen(kinds) {
 
 /**
  * The subjects take turns in each round, so that a change of the machine's speed affects all.
- * @param {Subject[]} subjects @param {import('../jobs/clients.mjs').JobLoad} load @param {import('../run.mjs').Context} context
+ * @param {Subject[]} subjects @param {import('../jobs/clients.mjs').JobLoad} load @param {Context} context
  */
 async function compare(subjects, load, { rounds, log }) {
   const samples = subjects.map((subject) => ({
@@ -96,10 +104,10 @@ async function compare(subjects, load, { rounds, log }) {
   }));
 }
 
-/** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
+/** @param {Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run(context) {
   const { folder, clients: counts = [1, 64], bytes: sizes = [256], quick, log } = context;
-  const wanted = chosen(context.rows);
+  const wanted = chosen(plansOf(context), context.rows);
   // A subject's turn has a window for the rate, and one for the delay.
   const windowMs = context.windowMs / 2;
   await installLibraries();
@@ -108,12 +116,12 @@ export async function run(context) {
   try {
     /** @type {Subject[]} */
     const subjects = [];
-    for (const { name, kind, start } of wanted) {
+    for (const { name, kind, start, root } of wanted) {
       const { addresses, stop } = await start(folder);
       /** @type {Subject['clients']} */
       const clients = new Worker(`the clients of ${name}`, new URL('../jobs/clients.mjs', import.meta.url));
       stops.push(() => clients.kill().then(stop));
-      await clients.call('start', kind, addresses);
+      await clients.call('start', kind, addresses, root);
       subjects.push({ name, clients });
     }
     if (!quick) {
