@@ -184,7 +184,7 @@ describe('cron', () => {
     };
     cron(cluster.kv(cut), 'job', everySecond, untilAborted, { ttlMs: 2_000, onError() {} });
     await until(() => log.length === 1);
-    await using _ = cron(cluster.kv(other), 'job', everySecond, () => log.push('other'));
+    await using _ = cron(cluster.kv(other), 'job', everySecond, () => log.push('other'), { onError() {} });
     await after(1_500);
     cluster.network.isolate(cut);
     await until(() => log.length >= 20);

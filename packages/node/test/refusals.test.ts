@@ -10,7 +10,7 @@ import { afterAll, expect, it, vi } from 'vitest';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-refusals-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-const inMemory = { thread: false, config: { storage: { type: 'memory' } } } as const;
+const inMemory = { thread: false, logger: silentLogger, config: { storage: { type: 'memory' } } } as const;
 
 it('a value that is too large is told the limit that it must meet, and its setting', async () => {
   await using cluster = await joinCluster({ dir: join(folder, 'large'), ...inMemory });

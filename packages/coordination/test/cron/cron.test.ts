@@ -67,7 +67,7 @@ describe('cron', () => {
       onError() {},
     });
     await until(() => runs.length === 1);
-    await using yearly = cron(instanceKv(cluster, other), 'job', '@yearly', () => {});
+    await using yearly = cron(instanceKv(cluster, other), 'job', '@yearly', () => {}, { onError() {} });
     const next = cron(cluster.kv(other), 'job', everySecond, (run) => runs.push(run));
     await after(3_000);
     await next.stop();
@@ -77,7 +77,7 @@ describe('cron', () => {
     await after(1_100);
     expect(runs[0].signal.aborted).toBe(true);
     expect((await yearly.lastRun()).state).toBe('interrupted');
-    await using _ = cron(cluster.kv(other), 'job', everySecond, (run) => runs.push(run));
+    await using _ = cron(cluster.kv(other), 'job', everySecond, (run) => runs.push(run), { onError() {} });
     await until(() => runs.length === 2);
     expect(runs[1].token).toBeGreaterThan(runs[0].token);
   });
