@@ -228,6 +228,7 @@ const report = {
   rounds,
   serviceRounds: services.rounds,
   serviceWrites,
+  orders: services.orders.acknowledged.size,
   violations,
   records: ok ? undefined : records.folder,
 };
@@ -243,7 +244,11 @@ const summary = [
   `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.installedSnapshots} snapshots installed, ${report.replacements} nodes replaced`,
   `${report.transfers} transfers by txn and ${report.transacts} by transact, ${report.leases} leases, ${report.locks} locks, ${report.jobs} jobs, ${report.fencedWrites} stale holders refused, ${report.watchAudits} audits of watches`,
   `slowest heal ${report.slowestHealMs} ms, limit ${HEAL_LIMIT_MS} ms${limits.allowCpuWait ? ' plus CPU wait' : ''}`,
-  ...(serviceNames.length > 0 ? [`services: ${services.rounds.length} rounds, ${serviceWrites} audited writes`] : []),
+  ...(serviceNames.length > 0
+    ? [
+        `services: ${services.rounds.length} rounds, ${serviceWrites} audited writes, ${report.orders} orders with an event, a timer and a job`,
+      ]
+    : []),
   ...(report.notReached.length > 0 ? [`not reached in this run: ${report.notReached.join(', ')}`] : []),
   ...(aborted.length > 0
     ? statuses.map(({ id, value, refusal }) => `${id}: ${value?.why ?? refusal?.message ?? 'down'}`)

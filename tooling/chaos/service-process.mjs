@@ -1,17 +1,46 @@
 // A service that has called `joinCluster`, driven by its parent over IPC.
-import { lock } from '@raft/coordination';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { lock, queue } from '@raft/coordination';
 import { joinCluster } from '@raft/node';
 import { serve } from '../processes/serve.mjs';
+import { eventPrefix, shipments, shop } from './shop.mjs';
 
-/** @type {import('@raft/node').JoinedCluster} */
+/** @param {import('@raft/node').JoinOptions} options */
+const joinWithShop = (options) => joinCluster({ ...options, machines: { shop } });
+
+/** @type {Awaited<ReturnType<typeof joinWithShop>>} */
 let cluster;
 /** @type {Map<string, import('@raft/coordination').Held>} */
 const locks = new Map();
 
+async function waitingShipments() {
+  const jobs = queue(cluster.kv, shipments);
+  let page = await jobs.list('waiting', { limit: 1_000 });
+  const all = [...page.jobs];
+  while (page.next !== null) {
+    page = await jobs.list('waiting', { limit: 1_000, after: page.next });
+    all.push(...page.jobs);
+  }
+  return all.map(({ value }) => String(value));
+}
+
 const methods = {
   /** @param {import('@raft/node').JoinOptions} options */
   async join(options) {
-    cluster = await joinCluster(options);
+    cluster = await joinWithShop(options);
+  },
+  /** @param {{ id: string, delayMs: number }} order */
+  place: async (order) => void (await cluster.machines.shop.apply('place', order)),
+  /** Waits for the pending timers first. @param {number} waitMs @returns {Promise<import('./orders.mjs').Traces>} */
+  async traces(waitMs) {
+    const deadline = performance.now() + waitMs;
+    let { value: state } = await cluster.machines.shop.read('state');
+    while (state.shipped.length < state.placed.length && performance.now() < deadline) {
+      await sleep(500);
+      ({ value: state } = await cluster.machines.shop.read('state'));
+    }
+    const events = await Array.fromAsync(cluster.kv.scan({ prefix: eventPrefix }), ({ value }) => String(value));
+    return { placed: [...state.placed], shipped: [...state.shipped], events, jobs: await waitingShipments() };
   },
   /** @param {string} key */
   count: async (key) => (await cluster.kv.txn({ then: [{ type: 'increment', key }] })).results[0].value,

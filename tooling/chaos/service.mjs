@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '../processes/ports.mjs';
 import { Worker } from '../processes/worker.mjs';
+import { Orders } from './orders.mjs';
 
 const ids = ['a', 'b', 'c'];
 const BLOCK_MS = 8_000;
@@ -11,6 +12,8 @@ const MAX_STALL_MS = 10_000;
 /** Well below the stall, which it would otherwise outlast without any renewal. */
 const SHORT_TTL_MS = 4_000;
 const DEFAULT_TTL_MS = 10_000;
+/** Several times the longest delay of an order. */
+const TIMERS_WITHIN_MS = 30_000;
 
 /** The socket that listens on a port of IPv4, as a link in `/proc/PID/fd` names it. @param {number} port */
 function listenerOn(port) {
@@ -24,7 +27,7 @@ function listenerOn(port) {
   return `socket:[${row?.[9]}]`;
 }
 
-/** One service across its restarts. It counts all the time, and holds a lock of its own. */
+/** One service across its restarts. It counts and places orders all the time, and holds a lock of its own. */
 class Service {
   /** @type {Worker<import('./service-process.mjs').Methods> | undefined} */
   #worker;
@@ -32,15 +35,16 @@ class Service {
   /** The count that was last acknowledged, and by how much the real one may be higher. */
   counted = 0;
   inDoubt = 0;
-  /** @type {Promise<void>} */
+  /** @type {Promise<unknown>} */
   load = Promise.resolve();
   isLoaded = false;
 
-  /** @param {string} name @param {import('@raft/node').JoinOptions} options @param {string} logPath @param {string[]} violations */
-  constructor(name, options, logPath, violations) {
+  /** @param {string} name @param {import('@raft/node').JoinOptions} options @param {string} logPath @param {Pick<ServiceChaos, 'orders' | 'violations'>} scene */
+  constructor(name, options, logPath, { orders, violations }) {
     this.name = name;
     this.options = options;
     this.log = openSync(logPath, 'a');
+    this.orders = orders;
     this.violations = violations;
   }
 
@@ -73,7 +77,7 @@ class Service {
     await this.worker.call('join', this.options);
     await this.worker.call('lock', this.ownLock, DEFAULT_TTL_MS);
     this.isLoaded = true;
-    this.load = this.#count();
+    this.load = Promise.all([this.#count(), this.#order()]);
   }
 
   async #count() {
@@ -87,6 +91,15 @@ class Service {
         this.audit(value - 1);
         [this.counted, this.inDoubt] = [value, 0];
       }
+    }
+  }
+
+  async #order() {
+    for (const { worker } = this; this.isLoaded && worker.isRunning; await sleep(50)) {
+      const order = this.orders.next();
+      const { error } = await worker.attempt('place', [order]);
+      if (error === undefined) this.orders.acknowledged.add(order.id);
+      else if (this.isLoaded) this.violations.push(`an order of ${this.name} failed: ${error.message}`);
     }
   }
 
@@ -145,6 +158,7 @@ export class ServiceChaos {
   violations = [];
   /** @type {string[]} */
   rounds = [];
+  orders = new Orders();
   /** @type {number[]} */
   #adminPorts = [];
   #blocked = 0;
@@ -167,7 +181,7 @@ export class ServiceChaos {
       });
     /** @param {string} name @param {import('@raft/node').JoinOptions} options */
     const service = (name, options) =>
-      new Service(name, { ...options, maxStallMs: MAX_STALL_MS }, this.records.logOf(name), this.violations);
+      new Service(name, { ...options, maxStallMs: MAX_STALL_MS }, this.records.logOf(name), this);
     this.services = ids.flatMap((id, i) =>
       [1, 2].map((n) =>
         service(`${id}${n}`, { id, peers, dir: join(folder, id), adminPort: this.#adminPorts[i], config: configOf(i) }),
@@ -194,6 +208,8 @@ export class ServiceChaos {
     for (const service of this.services) service.isLoaded = false;
     await Promise.all(this.services.map(({ load }) => load));
     for (const service of this.services) service.audit(await service.worker.call('get', service.name));
+    const [auditor] = /** @type {[Service]} */ (this.services);
+    this.violations.push(...this.orders.violations(await auditor.worker.call('traces', TIMERS_WITHIN_MS)));
     return this.services.reduce((sum, { counted }) => sum + counted, 0);
   }
 

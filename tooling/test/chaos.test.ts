@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { jobProblems } from '../chaos/jobs.mjs';
 import { judge, lostWrites } from '../chaos/judge.mjs';
 import { Load } from '../chaos/load.mjs';
+import { Orders } from '../chaos/orders.mjs';
 import { Dice, plan } from '../chaos/plan.mjs';
 import { runRound } from '../chaos/rounds.mjs';
 
@@ -106,4 +107,27 @@ it.each([
     value === undefined ? [] : { key: `jobs/${key}`, value },
   );
   expect(jobProblems(entries, ['1', '2'], new Set('3'))[0]).toBe(problem);
+});
+
+describe("the orders of the services' definition", () => {
+  const ids = ['0', '1'];
+  const violationsOf = (changes) => {
+    const orders = new Orders();
+    orders.acknowledged.add('0');
+    return orders.violations({ placed: ids, events: ids, shipped: ids, jobs: ids, ...changes });
+  };
+
+  it('may include one that was never acknowledged, if it has all its effects', () => {
+    expect(violationsOf({})).toEqual([]);
+  });
+
+  it.for([
+    ['lacks the acknowledged orders 0', { placed: ['1'], events: ['1'], shipped: ['1'], jobs: ['1'] }],
+    ['repeated in "placed"', { placed: [...ids, '1'] }],
+    ['repeated in "shipped"', { shipped: [...ids, '0'] }],
+    ['"events" differs from the state in the orders 1', { events: ['0'] }],
+    ['"jobs" differs from the state in the orders 2', { jobs: [...ids, '2'] }],
+  ])('give the violation: %s', ([text, changes]) => {
+    expect(violationsOf(changes)).toEqual([expect.stringContaining(text)]);
+  });
 });
