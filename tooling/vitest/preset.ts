@@ -52,6 +52,6 @@ export default defineConfig({
     // More than the cores of a small machine, because many tests wait for other processes and for timers.
     maxWorkers: 4,
     restoreMocks: true,
-    setupFiles: [inThisFolder('after-each-file.ts')],
+    setupFiles: [inThisFolder('before-each-file.ts'), inThisFolder('after-each-file.ts')],
   },
 });

@@ -7,8 +7,6 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
-// Otherwise the first start waits while Vitest compiles the engine, and warns of that.
-import '../src/thread/serve.ts';
 
 // On a slow disk SQLite starts a thread of its own, whatever `thread` says.
 vi.mock('../../storage-sqlite/src/disk-probe.js', () => ({ isDiskQuick: async () => true }));

@@ -11,8 +11,6 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openDataFolder } from '../../../cli/src/launcher/data-folder.js';
 import { raft } from '../../../cli/test/support/shell.js';
 import { writeRecord } from '../../src/directory/write-record.js';
-// Otherwise the first start waits while Vitest compiles the engine, and warns of that.
-import '../../src/thread/serve.ts';
 
 const spying = vi.hoisted(() => async (original, ...names) => {
   const module = await original();

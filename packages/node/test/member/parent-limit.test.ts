@@ -5,8 +5,6 @@ import { expect, it, vi } from 'vitest';
 import { freePorts } from '../../../../tooling/processes/ports.mjs';
 import { newFolder, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../../src/index.ts';
-// Otherwise the first start waits while Vitest compiles the engine, and warns of that.
-import '../../src/thread/serve.ts';
 
 vi.mock('@raft/base/internal', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
 
