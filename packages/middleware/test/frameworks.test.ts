@@ -3,8 +3,9 @@ import { connect, createServer as createHttp2Server } from 'node:http2';
 import { createConnection } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
+import Koa from 'koa';
 import { describe, expect, it } from 'vitest';
-import { compose, consensusHeaders, readOnlyRouting, readYourWrites, toExpress } from '../src/index.js';
+import { compose, consensusHeaders, readOnlyRouting, readYourWrites, toExpress, toKoa } from '../src/index.js';
 import { Cluster, portOf } from './support/cluster.js';
 import { frameworks } from './support/frameworks.js';
 
@@ -35,9 +36,13 @@ describe.each(Object.entries(frameworks))('%s', (_, start) => {
   });
 });
 
-it('requests of HTTP/2 are read like others', async () => {
-  const handle = toExpress((request) => new Response(`${request.method} ${request.url}`));
-  const server = createHttp2Server((request, response) => handle(request as never, response as never, () => {}));
+const echo = (request: Request) => new Response(`${request.method} ${request.url}`);
+
+it.each([
+  ['Connect', (request, response) => toExpress(echo)(request, response, () => {})],
+  ['Koa', new Koa().use(toKoa(echo)).callback()],
+])('%s: requests of HTTP/2 are read like others', async (_, listener) => {
+  const server = createHttp2Server(listener);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const origin = `http://127.0.0.1:${portOf(server.address())}`;
   const client = connect(origin);

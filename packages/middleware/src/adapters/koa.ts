@@ -1,23 +1,26 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2';
 import type { Middleware } from '../middleware.js';
 import { setOriginalUrl } from '../original-url.js';
 import { contextOf, requestOf, urlOf } from './node-http.js';
 import { send } from './send.js';
 
 interface KoaContext {
-  readonly req: IncomingMessage;
-  readonly res: ServerResponse;
+  readonly req: IncomingMessage | Http2ServerRequest;
+  readonly res: ServerResponse | Http2ServerResponse;
   /** The path and query before `koa-mount` has removed a prefix. */
   readonly originalUrl?: string;
   /** Set by `koa-mount`, which leaves it in place for later middleware. */
   readonly mountPath?: string;
-  respond?: boolean;
+  respond?: boolean | undefined;
 }
 
 /** For Koa: `app.use(toKoa(…))`. */
 export function toKoa(middleware: Middleware): (context: KoaContext, next: () => Promise<unknown>) => Promise<void> {
   return async (context, next) => {
-    const { req, res, originalUrl, mountPath } = context;
+    // The objects of HTTP/2 have all that the adapters use, although Node's types do not say so.
+    const { req, res } = context as { req: IncomingMessage; res: ServerResponse };
+    const { originalUrl, mountPath } = context;
     const request = requestOf(req, res);
     if (mountPath !== undefined && originalUrl !== undefined) {
       const target = unmounted(req.url ?? '/', originalUrl, mountPath);
