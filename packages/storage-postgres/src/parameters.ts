@@ -11,10 +11,11 @@ function oneOf(...values: string[]): Rule {
   return (value) => (values.includes(value) ? undefined : `must be ${values.join(' or ')}`);
 }
 
+const unsupported = (next: string): string => `is not supported by the driver: ${next} (CHANGELOG.md, 0.15.0, step 12)`;
+
 /** `harmless` are the values that ask for what the store does anyway. */
 function ignored(next: string, ...harmless: string[]): Rule {
-  return (value) =>
-    harmless.includes(value) ? undefined : `is not supported by the driver: ${next} (CHANGELOG.md, 0.15.0, step 12)`;
+  return (value) => (harmless.includes(value) ? undefined : unsupported(next));
 }
 
 const verifyInstead = 'remove it, and use sslmode=verify-full, which checks the server before the password is sent';
@@ -119,5 +120,5 @@ function unknown(name: string, mayBePassword: boolean): string {
     return 'a parameter after password is not supported: remove it, or write an & in the password as %26';
   const meant = closestMatch(name.toLowerCase(), Object.keys(rules), 1);
   const next = meant === undefined ? 'remove it' : `did you mean ${meant}?`;
-  return `${/^[\w.-]{1,40}$/.test(name) ? `the parameter ${name}` : 'a parameter'} is not supported by the driver: ${next}`;
+  return `${/^[\w.-]{1,40}$/.test(name) ? `the parameter ${name}` : 'a parameter'} ${unsupported(next)}`;
 }

@@ -37,7 +37,7 @@ it.each([
   ['postgres://raft:hunter2@a?dbname=raft', 'is where the DSN leads without it'],
   ['postgres://raft:hunter2@a/raft?hostaddr=127.0.0.2', 'hostaddr is not supported'],
   ['postgres://raft:hunter2@a/raft?sslmode=verify-full&sslrootcert=system', 'for a public CA, remove it'],
-  ['postgres://raft:hunter2@a/raft?schema=orders', 'schema is not supported'],
+  ['postgres://raft:hunter2@a/raft?schema=orders', 'schema is not supported by the driver: remove it (CHANGELOG.md'],
   ['postgres://raft:hunter2@a/raft?connect_timeout=5', 'storage.postgres.timeout'],
   ['postgres://raft:hunter2@a/raft?statement_timeout=5s', 'without a unit'],
   ['postgres://raft:hunter2@a/raft?target_session_attrs=standby', 'must be any or'],
