@@ -467,7 +467,7 @@ importers:
   packages/adapters:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
     devDependencies:
       '@keyv/test-suite':
@@ -519,10 +519,10 @@ importers:
         specifier: workspace:~
         version: link:../base
       '@raft/client-server':
-        specifier: workspace:>=0.14.0
+        specifier: workspace:>=0.15.0
         version: link:../client-server
       '@raft/middleware':
-        specifier: workspace:>=0.5.0
+        specifier: workspace:>=0.6.0
         version: link:../middleware
       ws:
         specifier: ^8.23.4
@@ -595,16 +595,16 @@ importers:
         specifier: workspace:~
         version: link:../core
       '@raft/discovery-consul':
-        specifier: workspace:>=0.5.0
+        specifier: workspace:>=0.6.0
         version: link:../discovery-consul
       '@raft/discovery-dns':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:>=0.5.0
         version: link:../discovery-dns
       '@raft/discovery-etcd':
         specifier: workspace:~
         version: link:../discovery-etcd
       '@raft/discovery-k8s':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:>=0.5.0
         version: link:../discovery-k8s
       '@raft/etcd-api':
         specifier: workspace:~
@@ -622,7 +622,7 @@ importers:
         specifier: workspace:~
         version: link:../observability
       '@raft/resilience':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:>=0.4.0
         version: link:../resilience
       '@raft/security':
         specifier: workspace:~
@@ -631,10 +631,10 @@ importers:
         specifier: workspace:~
         version: link:../storage-level
       '@raft/storage-lmdb':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:>=0.4.0
         version: link:../storage-lmdb
       '@raft/storage-postgres':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:>=0.4.0
         version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
@@ -831,7 +831,7 @@ importers:
   packages/discovery-consul:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       consul:
         specifier: ^2.0.1
@@ -853,7 +853,7 @@ importers:
   packages/discovery-dns:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       dns-packet:
         specifier: ^5.6.1
@@ -875,7 +875,7 @@ importers:
   packages/discovery-etcd:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       etcd3:
         specifier: ^1.1.2
@@ -900,7 +900,7 @@ importers:
         specifier: ^2.0.3
         version: 2.0.3(bare-buffer@3.7.5)(supports-color@8.1.1)
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
     devDependencies:
       '@raft/core':
@@ -922,10 +922,10 @@ importers:
         specifier: workspace:~
         version: link:../base
       '@raft/security':
-        specifier: workspace:>=0.7.0
+        specifier: workspace:>=0.8.0
         version: link:../security
       '@raft/wire':
-        specifier: workspace:>=0.10.0
+        specifier: workspace:>=0.11.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -966,7 +966,7 @@ importers:
   packages/middleware:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
     devDependencies:
       '@fastify/compress':
@@ -1048,7 +1048,7 @@ importers:
   packages/nestjs:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
     devDependencies:
       '@nestjs/common':
@@ -1112,19 +1112,19 @@ importers:
         specifier: workspace:~
         version: link:../core
       '@raft/discovery-consul':
-        specifier: workspace:>=0.5.0
+        specifier: workspace:>=0.6.0
         version: link:../discovery-consul
       '@raft/discovery-dns':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:>=0.5.0
         version: link:../discovery-dns
       '@raft/discovery-etcd':
-        specifier: workspace:>=0.5.0
+        specifier: workspace:>=0.6.0
         version: link:../discovery-etcd
       '@raft/discovery-k8s':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:>=0.5.0
         version: link:../discovery-k8s
       '@raft/etcd-api':
-        specifier: workspace:>=0.5.0
+        specifier: workspace:>=0.6.0
         version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:~
@@ -1142,13 +1142,13 @@ importers:
         specifier: workspace:~
         version: link:../security
       '@raft/storage-level':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:>=0.5.0
         version: link:../storage-level
       '@raft/storage-lmdb':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:>=0.4.0
         version: link:../storage-lmdb
       '@raft/storage-postgres':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:>=0.4.0
         version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
@@ -1157,7 +1157,7 @@ importers:
         specifier: workspace:~
         version: link:../transport-grpc
       '@raft/transport-tcp':
-        specifier: workspace:>=0.6.0
+        specifier: workspace:>=0.7.0
         version: link:../transport-tcp
       '@raft/wire':
         specifier: workspace:~
@@ -1303,7 +1303,7 @@ importers:
   packages/storage-level:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       classic-level:
         specifier: ^3.0.0
@@ -1353,7 +1353,7 @@ importers:
   packages/storage-postgres:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       pg:
         specifier: ^8.23.1
@@ -1378,7 +1378,7 @@ importers:
   packages/storage-sqlite:
     dependencies:
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       fs-native-extensions:
         specifier: 1.6.0
@@ -1422,7 +1422,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/base':
-        specifier: workspace:>=0.1.0
+        specifier: workspace:>=0.2.0
         version: link:../base
       '@raft/wire':
         specifier: workspace:>=0.11.0
@@ -1481,7 +1481,7 @@ importers:
         specifier: workspace:>=0.2.0
         version: link:../base
       '@raft/resilience':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:>=0.4.0
         version: link:../resilience
       protobufjs:
         specifier: ^8.8.1

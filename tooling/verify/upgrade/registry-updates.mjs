@@ -53,7 +53,8 @@ export async function installProjects(site, label, sets) {
 }
 
 /**
- * After the next minor release: a plain update keeps the engine, and an update of all packages runs.
+ * After the next minor release: a plain update keeps the engine, and an update of all packages runs. An update of `@raft/node`
+ * alone runs too, unless npm rejects it.
  * @param {Site} site
  * @param {Installed[]} projects
  * @param {(line: string) => void} log
@@ -74,6 +75,11 @@ export async function checkUpdates(site, projects, log) {
       await start(await updated(manager === 'npm' ? 'npm update --prefer-online' : 'pnpm update'), peers),
       before,
     );
+    if (manager === 'npm' && !names.includes('core')) {
+      const alone = await updated(`${add(manager, ['node'])} 2> refusal || grep 'code ERESOLVE' refusal`);
+      const isRejected = (await start(alone, peers)) === before;
+      log(`npm ${isRejected ? 'rejects' : 'accepts'} an update of node alone from the engine ${before}`);
+    }
     const latest = await updated(add(manager, names));
     checkContents(latest);
     const after = await start(latest, peers);
