@@ -29,7 +29,11 @@ export async function checkKind(kind, heapMiB) {
     execArgv,
     settings,
   });
-  const timer = setTimeout(() => cluster.stop(), timeoutMs);
+  let isLate = false;
+  const timer = setTimeout(() => {
+    isLate = true;
+    void cluster.stop();
+  }, timeoutMs);
   const figures = {
     stage: 'start',
     items: 0,
@@ -43,7 +47,8 @@ export async function checkKind(kind, heapMiB) {
   await cluster.stop();
   const { stage, ...measured } = figures;
   const problems = [
-    error !== undefined && `${stage}: ${error}`,
+    // The stop kills the members, which would look like a lack of memory.
+    error !== undefined && `${stage}: ${isLate ? `the run took more than ${timeoutMs / 1_000} s` : error}`,
     figures.items === 0 && error === undefined && 'the map took nothing',
     figures.quotaMiB !== quotaMiB && `the quota is not ${quotaMiB} MiB`,
     !figures.ratios.every((ratio) => ratio <= maxRatio) && `the map uses more than ${maxRatio} times what it counts`,
